@@ -40,31 +40,31 @@ test('proofs', () => writeFileSync('seconds.json', JSON.stringify([
 ])));
 `;
 
-/** A program with one PostgreSQL of three servers. */
+/** A program with one PostgreSQL of three servers. Release 1.7.0, with which it is compared, needs `defaults`. */
 const appOf = (packageFolder: string, proves: boolean): string => `
 const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s', { paths: [packageFolder] }))});
-const { Engine, Proof, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
+const { Defaults, Engine, Proof, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
 const app = new App();
 const engine = Engine.postgresql({ version: '17' });
-new StatefulDatabase(new Chart(app, 'shop'), 'db', { engine, replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'db' });
+new StatefulDatabase(new Chart(app, 'shop'), 'db', { engine, replicas: 3, storage: Size.gibibytes(10), defaults: Defaults.V1_7 });
 ${proves ? 'Proof.inSynth(app);' : ''}
 app.synth();
 `;
 
-/** A PostgreSQL with both guards and two stated guarantees. Before 1.6.0 it has neither. */
+/** A PostgreSQL with both guards and two stated guarantees. */
 const guardedAppOf = (packageFolder: string): string => `
 const { App, Chart, Size } = require(${JSON.stringify(require.resolve('cdk8s', { paths: [packageFolder] }))});
 const { Defaults, Engine, Guarantee, GuardPolicies, StatefulDatabase } = require(${JSON.stringify(join(packageFolder, 'lib'))});
 const app = new App();
 const db = new StatefulDatabase(new Chart(app, 'shop', { namespace: 'shop' }), 'db', {
-  defaults: Defaults.V1_7 ?? Defaults.V1_4,
+  defaults: Defaults.V1_7,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),
   guards: { order: true, deletionProtection: true },
 });
-if (Guarantee) db.require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
-if (GuardPolicies) new GuardPolicies(new Chart(app, 'platform'), 'guards');
+db.require(Guarantee.atLeastReady(2), Guarantee.keepsVolumes());
+new GuardPolicies(new Chart(app, 'platform'), 'guards');
 app.synth();
 `;
 

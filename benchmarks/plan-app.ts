@@ -20,7 +20,6 @@ new StatefulDatabase(new Chart(app, 'shop'), 'db', {
   engine: Engine.postgresql({ version: '${version}' }),
   replicas: 3,
   storage: Size.gibibytes(10),
-  credentialsSecretName: 'passwords',
 });
 app.synth();
 `;

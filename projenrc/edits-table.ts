@@ -1,9 +1,9 @@
-/** The tables of docs/reference/edits.md. They show the expected answers, and never ask `plan`. */
+/** The table of docs/reference/edits.md. It shows the expected answers, and never asks `plan`. */
 import { type Cells, code, markdownTable } from './markdown-table';
 import type { Measurements } from './results/measurements';
 import { groupedBy } from '../src/manifest/grouped';
 import { COLUMNS, type Expectation, EXPECTATIONS, findExpectation } from '../test/edits/expected';
-import { LATEST_EXPECTATIONS } from '../test/edits/latest-defaults';
+
 import { rowNames } from '../test/edits/rows';
 import { ENGINES } from '../test/engines';
 import { type Descriptor, isServerOf } from '../test/engines/shared/descriptor';
@@ -43,15 +43,5 @@ export function editsTable(measurements: Measurements): string {
     }
   }
   rows.sort(([a], [b]) => String(a).localeCompare(String(b), 'en'));
-  return markdownTable(HEADINGS, rows);
-}
-
-export function latestEditsTable(): string {
-  const rows = LATEST_EXPECTATIONS.map(({ names, engines, answers, reason }) => [
-    inCode(names),
-    describeEngines(ENGINES.filter(({ name }) => engines?.includes(name) ?? true)),
-    ...answers,
-    reason,
-  ]);
   return markdownTable(HEADINGS, rows);
 }

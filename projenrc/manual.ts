@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import { helpersTable } from './results/helpers-table';
 import { DRIVER_COLUMNS, driverRows } from './driver-rows';
-import { editsTable, latestEditsTable } from './edits-table';
+import { editsTable } from './edits-table';
 import { FEATURE_HEADINGS, featureRows } from './engine-features';
 import { type Files, read, repositoryFiles, ROOT } from './files';
 import { code, markdownTable } from './markdown-table';
@@ -21,7 +21,7 @@ import {
 import { areasTable } from './results/tested-areas';
 import { TURNS, turnsOf } from './suites/pool';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
-import { featuresBetween } from '../src/defaults/features';
+
 import { GUARANTEES } from '../src/prove';
 import { GUARANTEES as EXPLORED } from '../src/prove/question/guarantees';
 import { SCENARIOS } from '../src/prove/question/scenarios';
@@ -34,7 +34,7 @@ const RULES = 'docs/reference/guarantees/README.md';
 const PAGES = [
   'docs/explanation/high-availability.md',
   'docs/how-to/connect-an-application.md',
-  'docs/how-to/earlier-defaults.md',
+
   'docs/reference/command-line.md',
   'docs/reference/edits.md',
   'docs/reference/engines.md',
@@ -133,21 +133,12 @@ function refusalSection({ id, problem, steps }: Refusal): string {
   return [`## ${id}`, '', problem, '', ...items].join('\n').replace(VARIABLE, placeholderFor);
 }
 
-const defaultsTable = (from: string, to: string): string =>
-  markdownTable(
-    ['subject', 'before', code(`Defaults.V${to.replace('.', '_')}`)],
-    featuresBetween(from, to).flatMap(({ manual }) => manual),
-  );
-
 const TABLES: Readonly<Record<string, () => string>> = {
   commands: commandsTable,
   options: optionsTables,
   settings: settingsTable,
   scenarios: scenariosTable,
   rules: rulesTable,
-  defaults13: () => defaultsTable('1.2', '1.3'),
-  defaults14: () => defaultsTable('1.3', '1.4'),
-  defaults17: () => defaultsTable('1.4', '1.7'),
   refusals: refusalSections,
   drivers: () => markdownTable(DRIVER_COLUMNS, driverRows()),
   features: () => markdownTable(['engine', ...FEATURE_HEADINGS], featureRows()),
@@ -161,7 +152,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   outages: () => outagesTable(committedMeasurements()),
   counterexamples: () => pausesTable(committedMeasurements()),
   edits: () => editsTable(committedMeasurements()),
-  latestEdits: latestEditsTable,
+
   areas: areasTable,
 };
 

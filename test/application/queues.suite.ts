@@ -3,7 +3,7 @@ import { Cron, Size, Testing } from 'cdk8s';
 import { addDeployment, certificateFor, chartFor, rolledOut } from './charts';
 import { driversImage } from './drivers/image';
 import { serverImage } from './images';
-import { Backups, Credentials, Driver, Engine, LogicalDatabaseOptions, StatefulDatabase } from '../../src';
+import { Backups, Credentials, Driver, Engine, LogicalDatabaseOptions, StatefulDatabase, InitialData } from '../../src';
 import { backupsIn, runTask } from '../engines/shared/drill';
 import { backupClaim } from '../engines/shared/synthesized';
 import { IDLE } from '../fixture/client';
@@ -69,7 +69,7 @@ test.each(QUEUES)('$name', async ({ name, engine, replicas, client, url, refused
       ...(isKafka
         ? { credentials: Credentials.generated(), tlsSecretName: 'certificate' }
         : { backups: Backups.toClaim(claim, { schedule: Cron.annually() }) }),
-      restore: restores ? { claim, file: backupsIn(cluster)[0] } : undefined,
+      initialData: restores ? InitialData.fromBackupsInClaim(claim, { file: backupsIn(cluster)[0] }) : undefined,
     });
     for (const [database, options] of Object.entries(databases)) {
       const containers = [{ name: 'app', image: IMAGE, command: IDLE }];

@@ -33,13 +33,13 @@ const db = new StatefulWorkload(chart, 'db', {
 db.addContainer({ name: 'server', image: 'registry.test/server:1', portNumber: 7000, readiness: Probe.fromTcpSocket({ port: 7000 }), resources: {} })
   .mount('/data', db.addClaim('data', { storage: Size.gibibytes(1), storageClassName: 'zonal' }));
 ${guarantees && `db.require(${guarantees});`}`;
-const GUARDS = 'guards: { order: true, deletionProtection: true },';
+const GUARDS = 'guards: { order: true, deletionProtection: true, installedPolicies: true },';
 const GUARDED = program(GUARDS, 'Guarantee.atLeastReady(2), Guarantee.keepsVolumes()');
 const SPREAD = 'topologySpreadConstraints: [{ topology: Topology.ZONE }],';
 
 /** Applies only the objects of the namespace, as the restore of its backup does. */
 async function apply(namespace: string, text: string): Promise<void> {
-  const items = synthesized(text, namespace).filter(({ kind }) => !kind.startsWith('ValidatingAdmission'));
+  const items = synthesized(text, namespace);
   await bench.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
 }
 
@@ -250,7 +250,7 @@ test('protection that stays behind keeps a pod from returning', async () => {
 test('the last dump is too old, and its CronJob is suspended', async () => {
   const text = `
 const db = new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_7, engine: Engine.valkey({ version: '9.1' }), replicas: 3, storage: Size.gibibytes(1), clients: [], ${GUARDS}
+  engine: Engine.valkey({ version: '9.1' }), replicas: 3, storage: Size.gibibytes(1), clients: [], ${GUARDS}
   backups: Backups.toBucket(bucket, { schedule: Cron.daily() }),
 });
 db.require(Guarantee.losesAtMost(Duration.hours(30), Outage.CLUSTER));`;

@@ -59,6 +59,7 @@ describe('connect', () => {
       PGDATABASE: 'shop',
       PGUSER: 'shop',
       PGPASSWORD: 'orders-login-shop/password',
+      PGCONNECT_TIMEOUT: '10',
     });
     expect(admitted(objects)).toEqual(['api', 'orders-accounts']);
     expect(refusals('1.34', objects)).toEqual([]);
@@ -84,7 +85,14 @@ describe('connect', () => {
     orders(chart)
       .addDatabase('shop')
       .connect(deployment(chart, 'api', [{ name: 'DB_HOST', value: '$(PGHOST)' }]));
-    expect(Object.keys(variablesOf(named(Testing.synth(chart), 'api'))).at(-1)).toBe('DB_HOST');
+    const names = Object.keys(variablesOf(named(Testing.synth(chart), 'api')));
+    expect(names.slice(0, names.indexOf('DB_HOST'))).toEqual([
+      'PGHOST',
+      'PGPORT',
+      'PGDATABASE',
+      'PGUSER',
+      'PGPASSWORD',
+    ]);
   });
 
   test('writes URLs with the encoded password, for two databases and for any name', () => {
@@ -94,9 +102,9 @@ describe('connect', () => {
     servers.addDatabase('a/b $(X)?', { user: 'c:d@e' }).connect(api, { url: 'ODD' });
     expect(variablesOf(named(Testing.synth(chart), 'api'))).toEqual({
       SHOP_PASSWORD: 'orders-login-reports/password-urlencoded',
-      SHOP: 'postgresql://reports:$(SHOP_PASSWORD)@orders-read-write:5432/shop',
+      SHOP: 'postgresql://reports:$(SHOP_PASSWORD)@orders-read-write:5432/shop?connect_timeout=10',
       ODD_PASSWORD: expect.stringMatching(/password-urlencoded$/),
-      ODD: 'postgresql://c%3Ad%40e:$(ODD_PASSWORD)@orders-read-write:5432/a%2Fb%20%24(X)%3F',
+      ODD: 'postgresql://c%3Ad%40e:$(ODD_PASSWORD)@orders-read-write:5432/a%2Fb%20%24(X)%3F?connect_timeout=10',
     });
   });
 
@@ -114,7 +122,7 @@ describe('connect', () => {
     expect(variablesOf(rendered)).toMatchObject({
       PGSSLMODE: 'verify-full',
       PGSSLROOTCERT: '/etc/orders-authority/ca.crt',
-      URL: expect.stringMatching(/\/shop\?sslmode=verify-full&sslrootcert=\/etc\/orders-authority\/ca.crt$/),
+      URL: expect.stringMatching(/\/shop\?sslmode=verify-full&sslrootcert=\/etc\/orders-authority\/ca.crt&/),
     });
   });
 

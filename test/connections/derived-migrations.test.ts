@@ -55,6 +55,8 @@ test.each([[[0, 1, 2]], [[2, 1, 0]]])(
       env: expect.any(Array),
       envFrom: [{ secretRef: { name: 'keys' } }],
       volumeMounts: [{ name: 'token', mountPath: '/uploads' }],
+      resources: { requests: { cpu: '100m', memory: '128Mi' } },
+      terminationMessagePolicy: 'FallbackToLogsOnError',
     });
     const key = `.job-${job.metadata.name.slice(-8)}`;
     expect(variablesOf(job)).toEqual({

@@ -7,7 +7,7 @@ import { refusals } from '../constructs/support';
 
 const VALKEY = { engine: Engine.valkey({ version: '9.1' }) };
 const TLS = { tlsSecretName: 'certificate' };
-const LATEST = {};
+
 const url = 'URL';
 
 function connected(options: ConnectOptions, props: Partial<StatefulDatabaseProps> = {}, env?: object[]) {
@@ -20,7 +20,7 @@ function connected(options: ConnectOptions, props: Partial<StatefulDatabaseProps
 
 test("an application gets its own names, and libpq's variables for TLS unless it sets them", () => {
   const own = [{ name: 'PGCONNECT_TIMEOUT', value: '3' }];
-  expect(connected({ variables: { host: 'DB_HOST', password: 'DB_PASS' } }, { ...TLS, ...LATEST }, own)).toEqual({
+  expect(connected({ variables: { host: 'DB_HOST', password: 'DB_PASS' } }, { ...TLS }, own)).toEqual({
     DB_HOST: 'orders-read-write',
     DB_PASS: 'orders-login-shop/password',
     PGCONNECT_TIMEOUT: '3',
@@ -30,19 +30,16 @@ test("an application gets its own names, and libpq's variables for TLS unless it
 });
 
 test.each<[string, ConnectOptions, Partial<StatefulDatabaseProps>]>([
-  ['postgresql://shop:*@orders-read-write:5432/shop', {}, {}],
-  ['postgresql://shop:*@orders-read-write:5432/shop?connect_timeout=10', {}, LATEST],
+  ['postgresql://shop:*@orders-read-write:5432/shop?connect_timeout=10', {}, {}],
   ['jdbc:postgresql://orders-read-write:5432/shop?password=*&user=shop&connectTimeout=10', { driver: Driver.JDBC }, {}],
-  ['redis+sentinel://shop:*@orders-sentinel:26379/orders/0', {}, VALKEY],
-  ['redis+sentinel://shop:*@orders-sentinel:26379/orders/0', { service: 'sentinel' }, { ...VALKEY, ...LATEST }],
-  ['redis://shop:*@orders-read-write:6379', { driver: Driver.NODE }, { ...VALKEY, ...LATEST }],
+
+  ['redis+sentinel://shop:*@orders-sentinel:26379/orders/0', { service: 'sentinel' }, VALKEY],
+  ['redis://shop:*@orders-read-write:6379', { driver: Driver.NODE }, VALKEY],
 ])('%s for %j', (expected, options, props) => {
   expect(connected({ url, ...options }, props).URL).toBe(expected.replace('*', '$(URL_PASSWORD)'));
 });
 
 test.each<[string, ConnectOptions, Partial<StatefulDatabaseProps>]>([
-  ['Write defaults: Defaults.V1_7', { url, driver: Driver.NODE }, VALKEY],
-  ['Write defaults: Defaults.V1_7', { variables: { host: 'HOST' } }, VALKEY],
   ['write one of Driver.NODE, Driver.PRISMA.', { url, driver: Driver.JDBC }, VALKEY],
   ['that no other setting has', { variables: { host: 'A', port: 'A' } }, {}],
   ['there is no such setting', { variables: { username: 'A' } as any }, {}],
@@ -92,9 +89,9 @@ test('only a single database has the whole of a Valkey, and only PostgreSQL has 
     const servers = orders(Testing.chart(), props);
     return () => ['shop', 'blog'].map((name) => servers.addDatabase(name, options));
   };
-  expect(declare({ ...VALKEY, ...LATEST })).toThrow("it could read and delete the keys of 'blog'");
-  expect(declare({ ...VALKEY, ...LATEST }, { wholeServer: false })).not.toThrow();
-  expect(declare(VALKEY)).not.toThrow();
+  expect(declare(VALKEY)).toThrow("it could read and delete the keys of 'blog'");
+  expect(declare(VALKEY, { wholeServer: false })).not.toThrow();
+
   expect(declare({}, { wholeServer: true })).toThrow('Leave wholeServer out');
   expect(declare(VALKEY, { attributes: [RoleAttribute.CREATEDB] })).toThrow('Leave attributes out');
   expect(declare({}, { attributes: ['SUPERUSER'] })).toThrow('it cannot be declared');

@@ -1,22 +1,18 @@
 /** The manifests that limit a migration's waits for locks. test/imports/sql-files.suite.ts and test/application/locks.suite.ts run them. */
 import { Chart } from 'cdk8s';
 import { manifestsOf, orders, warningsOf } from './clients';
-import { DatabaseEngine, Defaults, Engine } from '../../src';
+import { DatabaseEngine, Engine } from '../../src';
 
 const POSTGRESQL = Engine.postgresql({ version: '17' });
 const MYSQL = Engine.mysql({ version: '9.7' });
 
-const shopIn = (chart: Chart, engine: DatabaseEngine, defaults = Defaults.V1_7) =>
-  orders(chart, { engine, defaults }).addDatabase('shop');
+const shopIn = (chart: Chart, engine: DatabaseEngine) => orders(chart, { engine }).addDatabase('shop');
 
-test.each([
-  [Defaults.V1_7, ['lock-timeout\tdeployer\t5s']],
-  [Defaults.V1_4, null],
-])("with the defaults %s, PostgreSQL's servers get the lines %j", (defaults, lines) => {
-  const objects = manifestsOf((chart) =>
-    shopIn(chart, POSTGRESQL, defaults).addMigration({ image: 'shop:1', user: 'deployer' }),
-  );
-  expect(objects.find(({ data }) => data?.declared).data.declared.match(/^lock-timeout.*/gm)).toEqual(lines);
+test("PostgreSQL's servers get the timeout of a migration's role", () => {
+  const objects = manifestsOf((chart) => shopIn(chart, POSTGRESQL).addMigration({ image: 'shop:1', user: 'deployer' }));
+  expect(objects.find(({ data }) => data?.declared).data.declared.match(/^lock-timeout.*/gm)).toEqual([
+    'lock-timeout\tdeployer\t5s',
+  ]);
 });
 
 describe.each([
@@ -25,19 +21,18 @@ describe.each([
   ['Galera', Engine.mariadb, { version: '11.8' }],
   ['asynchronous MariaDB', Engine.mariadb, { version: '11.8', asynchronous: true }],
 ])('%s', (_, engineOf, options) => {
-  function initConnect(defaults: Defaults, configuration?: { [name: string]: string }): string[] {
-    const objects = manifestsOf((chart) => shopIn(chart, engineOf({ ...options, configuration }), defaults));
+  function initConnect(configuration?: { [name: string]: string }): string[] {
+    const objects = manifestsOf((chart) => shopIn(chart, engineOf({ ...options, configuration })));
     const { args } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0];
     return args.filter((arg: string) => /init.connect/.test(arg));
   }
 
-  test('has the timeout only with the newest defaults', () => {
-    expect(initConnect(Defaults.V1_7)).toEqual([expect.stringContaining('lock_wait_timeout')]);
-    expect(initConnect(Defaults.V1_4)).toEqual([]);
+  test('has the timeout ', () => {
+    expect(initConnect()).toEqual([expect.stringContaining('lock_wait_timeout')]);
   });
 
   test("keeps the user's own init_connect", () => {
-    expect(initConnect(Defaults.V1_7, { 'init-connect': 'SET NAMES utf8mb4' })).toEqual([
+    expect(initConnect({ 'init-connect': 'SET NAMES utf8mb4' })).toEqual([
       expect.stringMatching(/lock_wait_timeout.*; SET NAMES utf8mb4$/),
     ]);
   });

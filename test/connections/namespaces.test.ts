@@ -1,7 +1,7 @@
 /** Goal: an application in another namespace gets its own login and migrations, and nothing of its neighbours. */
-import { Chart, Cron, Testing, Yaml } from 'cdk8s';
+import { Chart, Testing, Yaml } from 'cdk8s';
 import { admitted, deployment, named, orders, podSpecOf, variablesOf } from './clients';
-import { StatefulDatabaseProps } from '../../src';
+import { StatefulDatabaseProps, Backups } from '../../src';
 import { answerTo } from '../diagnose/incidents';
 import { node, pod } from '../diagnose/live';
 import { backupClaim } from '../engines/shared/synthesized';
@@ -49,8 +49,7 @@ test('the application and its migration have a login each, and pass the NetworkP
 });
 
 test('the database can write only these logins, and an application can read only the rollout of the accounts', () => {
-  const backup = { schedule: Cron.daily(), claim: backupClaim() };
-  const { data, red, blue } = previews(['red', 'blue'], { backup });
+  const { data, red, blue } = previews(['red', 'blue'], { backups: Backups.toClaim(backupClaim()) });
   expect(rightsOf('data', red)).toEqual([
     'create,patch secrets: data.orders-login-red,data.orders-login-red.migration',
   ]);

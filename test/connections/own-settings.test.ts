@@ -2,7 +2,7 @@
 import { Chart } from 'cdk8s';
 import { deployment, manifestsOf, named, orders, variablesOf, warningsOf } from './clients';
 import { planned } from './planned';
-import { ConnectOptions, Defaults, Driver, Engine, StatefulDatabaseProps } from '../../src';
+import { ConnectOptions, Driver, Engine, StatefulDatabaseProps } from '../../src';
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -167,11 +167,3 @@ test('a client of MongoDB gives up a lost primary, unless it has a timeout of it
   expect(connected({ url }, props).URL).toMatch(/&connectTimeoutMS=5000$/);
   expect(connected({ url, urlParameters: { connectTimeoutMS: '9' } }, props).URL).toMatch(/admin&connectTimeoutMS=9$/);
 });
-
-test.each([Defaults.V1_3, Defaults.V1_4])(
-  'with the defaults %s, a program can append that timeout itself',
-  (defaults) => {
-    const props = { defaults, engine: Engine.mongodb({ version: '8.0' }) };
-    expect(connected({ url }, props).URL).toMatch(/\?replicaSet=orders&authSource=admin$/);
-  },
-);

@@ -1,26 +1,17 @@
-/** Goal: only a program that asks for it gets the Deployment of the accounts, and that has no more rights than it needs. */
+/** Goal: the Deployment of the accounts has no more rights than it needs. */
 import { ApiObject, Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import { ServiceAccount, Volume } from 'cdk8s-plus-28';
-import {
-  Backups,
-  Credentials,
-  Defaults,
-  Engine,
-  InitialData,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-} from '../../src';
+import { Backups, Credentials, Engine, InitialData, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { deployment, named, podSpecOf, variablesOf } from '../connections/clients';
 import { backupClaim } from '../engines/shared/synthesized';
 
 type Props = Partial<StatefulDatabaseProps>;
 type More = (orders: StatefulDatabase, chart: Chart) => unknown;
 
-const databases = [{ name: 'shop', credentialsSecretName: 'shop-login' }];
 const newChart = () => new Chart(Testing.app(), 'chart', { namespace: 'shop' });
 
 function synthesize(props: Props = {}, more?: More, chart = newChart()): any[] {
-  const engine = Engine.postgresql({ version: '17', databases });
+  const engine = Engine.postgresql({ version: '17' });
   const orders = new StatefulDatabase(chart, 'orders', {
     engine,
     replicas: 3,
@@ -28,6 +19,7 @@ function synthesize(props: Props = {}, more?: More, chart = newChart()): any[] {
     credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
+  orders.addDatabase('shop', { credentials: Credentials.fromSecretName('shop-login') });
   more?.(orders, chart);
   return Testing.synth(chart);
 }
@@ -40,24 +32,7 @@ const projectedSecrets = (workload: any): any[] =>
     .flatMap(({ secret }: any) => secret ?? []);
 const SHOP_PASSWORD = { name: 'shop-login', optional: true, items: [{ key: 'password', path: 'login.shop' }] };
 
-describe('a program with only `databases`', () => {
-  test.each([
-    Engine.postgresql({ version: '17', databases }),
-    Engine.mysql({ version: '8.4', databases }),
-    Engine.mariadb({ version: '11.8', databases }),
-    Engine.mongodb({ version: '8.0', databases }),
-    Engine.valkey({ version: '8', databases }),
-    Engine.redis({ version: '8', databases }),
-  ])("has no other pod and no right, and the servers of $applicationName mount the user's Secret", (engine) => {
-    const objects = synthesize({ engine });
-    expect(objects.map(({ kind }) => kind).filter((kind) => /Deployment|Role|ServiceAccount/.test(kind))).toEqual([]);
-    expect(projectedSecrets(find(objects, 'StatefulSet', 'orders'))).toContainEqual(SHOP_PASSWORD);
-  });
-
-  test('leaves the name orders-accounts to the user', () => {
-    expect(JSON.stringify(synthesize())).not.toContain('orders-accounts');
-  });
-
+describe('a database with accounts', () => {
   test('can have a volume called accounts', () => {
     const objects = synthesize({}, (orders, chart) =>
       orders.workload.containers[0].mount('/ledger', Volume.fromEmptyDir(chart, 'volume', 'accounts')),
@@ -70,34 +45,11 @@ describe('a program with only `databases`', () => {
   test('makes its backups with the role that only reads, also beside a restore', () => {
     const claim = backupClaim();
     const objects = synthesize({
+      credentials: Credentials.generated(),
       backups: Backups.toClaim(claim),
       initialData: InitialData.fromBackupsInClaim(claim, { file: 'old.sql.gz' }),
     });
     expect(variablesOf(named(objects, 'orders-backup')).PGUSER).toBe('backup');
-  });
-
-  test.each<[string, Props, More?]>([
-    ['accounts: {}', { accounts: {} }, undefined],
-    ['generated passwords', { credentials: Credentials.generated() }, undefined],
-    ['database()', {}, (orders) => orders.database('shop')],
-    ['addDatabase', {}, (orders) => orders.addDatabase('stock')],
-    ['addPooler', {}, (orders) => orders.addPooler()],
-    [
-      'a pod that names the Secret of a login',
-      {},
-      (_, chart) =>
-        deployment(chart, 'api', [
-          { name: 'USER', valueFrom: { secretKeyRef: { name: 'orders-login-shop', key: 'username' } } },
-        ]),
-    ],
-  ])('gets the Deployment with %s', (_name, props, more) => {
-    const objects = synthesize(props, more);
-    expect(podSpecOf(named(objects, 'orders-accounts')).containers.map(({ name }: any) => name)).toEqual([
-      'passwords',
-      'check',
-    ]);
-    expect(projectedSecrets(find(objects, 'StatefulSet', 'orders'))[0].name).toBe('orders-accounts');
-    expect(objects.filter(({ data }) => data?.declared)).toHaveLength(1);
   });
 });
 
@@ -108,7 +60,7 @@ describe('the Deployment', () => {
       const chart = newChart();
       const serviceAccount = new ServiceAccount(chart, 'account', { metadata: { name } });
       ApiObject.of(serviceAccount).addJsonPatch(JsonPatch.add('/imagePullSecrets', [{ name: 'registry' }]));
-      const objects = synthesize({ accounts: {}, serviceAccount }, undefined, chart);
+      const objects = synthesize({ serviceAccount }, undefined, chart);
       const { serviceAccountName, imagePullSecrets } = podSpecOf(named(objects, 'orders-accounts'));
       expect(serviceAccountName).not.toBe(name);
       expect(find(objects, 'ServiceAccount', serviceAccountName)).toBeDefined();
@@ -120,10 +72,10 @@ describe('the Deployment', () => {
   );
 
   test("gives its token and the user's Secrets only to the container that copies passwords", () => {
-    const accounts = named(synthesize({ accounts: {} }), 'orders-accounts');
+    const accounts = named(synthesize(), 'orders-accounts');
     const { automountServiceAccountToken, containers } = podSpecOf(accounts);
     expect(automountServiceAccountToken).toBe(false);
-    expect(containers[1].volumeMounts.map(({ name }: any) => name)).toEqual(['accounts', 'logins']);
+    expect(containers[1].volumeMounts.map(({ name }: any) => name)).toEqual(['accounts', 'logins', 'database-scripts']);
     expect(JSON.stringify(podSpecOf(accounts).volumes).match(/(?<="path":")[^"]+/g)).toEqual([
       'token',
       'ca.crt',
@@ -147,24 +99,21 @@ describe('the Deployment', () => {
   });
 
   test("is refused beside the user's Deployment of that name, until that has another", () => {
-    expect(() => synthesize({ accounts: {} }, (_, chart) => deployment(chart, 'orders-accounts'))).toThrow(
+    expect(() => synthesize({}, (_, chart) => deployment(chart, 'orders-accounts'))).toThrow(
       "chart/orders-accounts is a Deployment named 'orders-accounts' as well",
     );
     const renamed = JsonPatch.replace('/metadata/name', 'ledger');
     expect(
       named(
-        synthesize({ accounts: {} }, (_, chart) => deployment(chart, 'orders-accounts').addJsonPatch(renamed)),
+        synthesize({}, (_, chart) => deployment(chart, 'orders-accounts').addJsonPatch(renamed)),
         'ledger',
       ),
     ).toBeDefined();
   });
 
-  test.each([
-    [undefined, false],
-    [Defaults.V1_3, true],
-  ])('with the defaults %s, may watch Secrets: %s', (defaults, mayWatch) => {
-    const { rules } = find(synthesize({ accounts: {}, defaults }), 'Role', 'orders-accounts');
-    expect(rules.map(({ verbs }: any) => verbs.includes('watch'))).toEqual([mayWatch, mayWatch]);
+  test('may watch the Secrets that it may read', () => {
+    const { rules } = find(synthesize(), 'Role', 'orders-accounts');
+    expect(rules.map(({ verbs }: any) => verbs.includes('watch'))).toEqual([true, true]);
   });
 
   test('writes a Secret for the pooler, which may read nothing else', () => {

@@ -28,11 +28,10 @@ const linesOf = (objects: any[], file: string): string[] =>
   find(objects, 'ConfigMap', 'orders-accounts').data[file].replaceAll('\t', ' ').trim().split('\n');
 const yamlOf = (objects: any[]) => objects.map((each) => dump(each)).join('---\n');
 const OWN = { credentials: Credentials.fromSecretName('passwords') };
-const withDatabases = (...names: string[]) => ({
-  ...OWN,
-  accounts: {},
-  engine: Engine.postgresql({ version: '17', databases: names.map((name) => ({ name, credentialsSecretName: name })) }),
-});
+const declaring =
+  (...names: string[]): Declare =>
+  (orders) =>
+    names.map((name) => orders.addDatabase(name, { credentials: Credentials.fromSecretName(name) }));
 
 describe('no server restarts', () => {
   test.each<[string, any[], any[]]>([
@@ -46,25 +45,17 @@ describe('no server restarts', () => {
       synthesize({}, (orders) => orders.addDatabase('shop')),
       synthesize({}, (orders) => orders.addDatabase('shop', { passwordVersion: 2 })),
     ],
-    ['the first entry of databases', synthesize(withDatabases()), synthesize(withDatabases('shop'))],
-    ['a second entry of databases', synthesize(withDatabases('shop')), synthesize(withDatabases('shop', 'stock'))],
+    [
+      'a second database with a Secret',
+      synthesize(OWN, declaring('shop')),
+      synthesize(OWN, declaring('shop', 'stock')),
+    ],
   ])('for %s, and plan asks for no restart', (_name, before, after) => {
     expect(find(after, 'StatefulSet').spec).toEqual(find(before, 'StatefulSet').spec);
     const plan = planOf(yamlOf(before), yamlOf(after));
     expect(plan.accepted).toBe(true);
     expect(JSON.stringify(plan)).not.toContain('rollout restart');
   });
-});
-
-test('with `accounts`, an entry of databases is addDatabase with a Secret', () => {
-  const declared = synthesize(OWN, (orders) =>
-    orders.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') }),
-  );
-  for (const kind of ['ConfigMap', 'Role', 'Deployment']) {
-    expect(find(synthesize(withDatabases('shop')), kind, 'orders-accounts')).toEqual(
-      find(declared, kind, 'orders-accounts'),
-    );
-  }
 });
 
 test('without declarations and generated passwords, there is no Deployment and no right', () => {
@@ -168,7 +159,7 @@ test('a SealedSecret needs each key of the engine', () => {
 test.each<[string, Partial<StatefulDatabaseProps>, Declare | undefined, boolean]>([
   ['a Secret of the user', OWN, undefined, true],
   ['that and addDatabase', OWN, (orders) => orders.addDatabase('shop'), true],
-  ['databases', withDatabases('shop'), undefined, false],
+
   ['generated passwords', {}, undefined, false],
   ['superuserAccess', { engine: Engine.postgresql({ version: '17', superuserAccess: true }) }, undefined, true],
 ])('whether the superuser may connect, with %s', (_name, props, declare, isOpen) => {
@@ -198,14 +189,13 @@ test('names reach the servers as they are written', () => {
 });
 
 test.each<[string, Partial<StatefulDatabaseProps>, Declare]>([
-  ['credentials is set beside credentialsSecretName', { credentials: Credentials.fromSecretName('a') }, () => {}],
   [
     'do not apply databases and roles',
-    { engine: Engine.nats({ version: '2.14.2' }) },
+    { engine: Engine.nats({ version: '2.14.2' }), image: 'example.com/nats:2.14.2' },
     (orders) => orders.addDatabase('shop'),
   ],
-  ["there are two databases 'shop'", withDatabases('shop'), (orders) => orders.addDatabase('shop')],
-  ["no database 'stock' is declared", withDatabases('shop'), (orders) => orders.database('stock')],
+  ["there are two databases 'shop'", OWN, declaring('shop', 'shop')],
+  ["no database 'stock' is declared", {}, (orders) => orders.database('stock')],
   ["a role for an application is called 'postgres'", {}, (orders) => orders.addDatabase('shop').addReader('postgres')],
   ['without tabs', {}, (orders) => orders.addDatabase('a\tb')],
   ["an extension is called ''", {}, (orders) => orders.addDatabase('shop', { extensions: [''] })],

@@ -1,5 +1,5 @@
-import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Chart, Size, Testing } from 'cdk8s';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps, Backups } from '../../src';
 import { backupClaim } from '../engines/shared/synthesized';
 
 function database(props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase {
@@ -59,9 +59,9 @@ test.each([false, true])(
 
 // test/engines/alerts.extended.ts evaluates them.
 test('only a running database with backups has an alert for them', () => {
-  const backup = { schedule: Cron.daily(), claim: backupClaim() };
+  const backups = Backups.toClaim(backupClaim());
   const hasAlert = (props: object) => JSON.stringify(database(props).addAlerts().toJson()).includes('BackupMissing');
-  expect([{ backup }, {}, { backup, replicas: 0 }].map(hasAlert)).toEqual([true, false, false]);
+  expect([{ backups }, {}, { backups, replicas: 0 }].map(hasAlert)).toEqual([true, false, false]);
 });
 
 test('the alerts of 1.3.0 keep their indexes, by which programs patch them', () => {

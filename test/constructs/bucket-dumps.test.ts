@@ -1,16 +1,7 @@
 /** Goal: the pods for dumps in a bucket and for initial data get what they need, and no more. test/imports runs them. */
 import { Cron, Duration, Size, Testing } from 'cdk8s';
 import { refusals, withoutProperties } from './support';
-import {
-  Backups,
-  Bucket,
-  Credentials,
-  Defaults,
-  Engine,
-  InitialData,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-} from '../../src';
+import { Backups, Bucket, Credentials, Engine, InitialData, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
@@ -25,7 +16,7 @@ function shop(props: Props, ...more: string[]): any[] {
   const engine = Engine.postgresql({ version: '17', standalone: true });
   const base = { engine, replicas: 1, storage: Size.gibibytes(1) };
   const database = new StatefulDatabase(chart, 'db', { ...base, ...props });
-  for (const name of ['shop', ...more]) database.addDatabase(name);
+  if (props.engine === undefined) for (const name of ['shop', ...more]) database.addDatabase(name);
   return Testing.synth(chart);
 }
 
@@ -51,8 +42,9 @@ const WITHOUT_CLAIM = ENGINES.filter(({ hasBackups, name }) => hasBackups !== fa
 test.each(WITHOUT_CLAIM)('$name needs no claim, and only rclone gets the key', (descriptor) => {
   const objects = synthesized({
     name: 'db',
-    engine: engineOf(descriptor),
-    replicas: 3,
+    // With failover, the backups are continuous.
+    engine: engineOf(descriptor, descriptor.name === 'postgresql' ? { standalone: true } : {}),
+    replicas: descriptor.name === 'postgresql' ? 1 : 3,
     ...secretsOf(descriptor),
     backups: Backups.toBucket(BUCKET),
     initialData: InitialData.fromBackups(BUCKET),
@@ -86,9 +78,8 @@ describe('the Job that binds a claim', () => {
   });
 
   test.each<[string, Props]>([
-    ['earlier defaults', { backups, credentials: Credentials.fromSecretName('passwords') }],
     ['a bucket', { backups: Backups.toBucket(BUCKET) }],
-    ['servers that mount the PVC', { backups, engine: Engine.postgresql({ version: '17', archive: backupClaim() }) }],
+    ['servers that mount the PVC', { backups, engine: Engine.opensearch({ version: '3.4.0' }), tlsSecretName: 'tls' }],
   ])('is left out with %s', (_, props) => expect(jobOf(shop(props), 'bind')).toBeUndefined());
 });
 
@@ -116,9 +107,8 @@ test('the claim with a dump is read-only, so that the kubelet changes no owner t
   expect(volumes[0].persistentVolumeClaim).toEqual({ claimName: 'backups', readOnly: true });
 });
 
-test.each([Defaults.V1_2, Defaults.V1_4])('a further database starts a new import with the defaults %s', (defaults) => {
+test('a further database starts a new import', () => {
   const props = {
-    defaults,
     credentials: Credentials.fromSecretName('passwords'),
     initialData: InitialData.fromDump(BUCKET, 'dump'),
   };

@@ -1,30 +1,45 @@
 /** Goal: synthesis refuses a bucket, backups or initial data that cannot work, and takes what each message advises. */
 import { Duration } from 'cdk8s';
-import { Backups, Bucket, Credentials, Engine, InitialData, S3BucketOptions, StatefulDatabaseProps } from '../../src';
+import { Probe } from 'cdk8s-plus-28';
+import { Backups, Bucket, Credentials, Engine, InitialData, S3BucketOptions, ReadinessModel } from '../../src';
 import { backupClaim, synthesized } from '../engines/shared/synthesized';
 
-type Props = Partial<StatefulDatabaseProps>;
+type Props = Partial<Parameters<typeof synthesized>[0]>;
 
 const s3 = (options: Partial<S3BucketOptions> = {}): Bucket =>
   Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store', ...options });
 const to = (bucket: Bucket, options = {}): Props => ({ backups: Backups.toBucket(bucket, options) });
 const from = (options = {}): Props => ({ initialData: InitialData.fromBackups(s3(), options) });
 
-const SHOP = Engine.postgresql({ version: '17', databases: [{ name: 'shop', credentialsSecretName: 'shop' }] });
+const declared = [{ name: 'shop', credentialsSecretName: 'shop' }];
 const dump = (file: string, options = {}): Props => ({
-  engine: SHOP,
+  declared,
   initialData: InitialData.fromDump(s3(), file, options),
 });
-const server = (options: any): Props => ({ engine: SHOP, initialData: InitialData.fromServer(options) });
+const server = (options: any): Props => ({ declared, initialData: InitialData.fromServer(options) });
 const SCRATCH = { scratchClaim: backupClaim() };
 const SEARCH = { engine: Engine.opensearch({ version: '3.4.0' }), tlsSecretName: 'certificate' };
-const FAILOVER = { engine: Engine.postgresql({ version: '17', failover: {} }) };
+const FAILOVER = { engine: Engine.postgresql({ version: '17' }) };
 const VALKEY = { engine: Engine.valkey({ version: '9.1' }) };
-const OWN_ENGINE = { engine: Object.create(VALKEY.engine, { _isBuiltIn: { value: false } }) };
+const CUSTOM = Engine.custom({
+  name: 'server',
+  image: 'server:1',
+  ports: { client: 1 },
+  clientPort: 'client',
+  dataPath: '/data',
+  readinessModel: ReadinessModel.SELF,
+  readiness: Probe.fromTcpSocket({ port: 1 }),
+  securityContext: { user: 1000 },
+});
+const OWN_ENGINE = {
+  engine: Object.assign(CUSTOM, { backup: () => ({ command: ['backup'] }) }),
+  credentials: undefined,
+};
 const KAFKA = { engine: Engine.kafka({ version: '4.3.1' }), credentials: undefined };
 
 function synthesize(props: Props): any[] {
-  const engine = Engine.postgresql({ version: '17' });
+  // It writes dumps.
+  const engine = Engine.postgresql({ version: '17', standalone: true });
   return synthesized({
     name: 'orders',
     engine,
@@ -67,13 +82,7 @@ test.each<[string, Props, Props]>([
     to(s3(), { retention: Duration.days(1) }),
   ],
   ['the timeout of backups is 0', to(s3(), { timeout: Duration.seconds(0) }), to(s3(), { timeout: Duration.hours(1) })],
-  ['there are backup and backups', { ...to(s3()), backups: Backups.toClaim(backupClaim()) }, to(s3())],
   ['initialData is no InitialData', { initialData: s3() as any }, from()],
-  [
-    'there are restore and initialData',
-    { ...from(), initialData: InitialData.fromBackupsInClaim(backupClaim()) },
-    from(),
-  ],
   ["the name in initialData is 'Orders'", from({ name: 'Orders' }), from({ name: 'orders' })],
   ["the history in initialData is '../a'", from({ history: '../a' }), from()],
   ['the time in initialData is', from({ time: '2026-01-02 03:04' }), from({ time: '2026-01-02T03:04:05Z' })],
@@ -125,11 +134,6 @@ test.each<[string, Props, Props]>([
     server({ urlSecretName: 'old', egressPort: 6432 }),
   ],
   ['the engine valkey cannot import', { ...dump('a'), ...VALKEY }, { ...from(), ...VALKEY }],
-  [
-    'the engine has an archive',
-    { ...to(s3()), engine: Engine.postgresql({ version: '17', archive: backupClaim() }) },
-    to(s3()),
-  ],
   [
     'backups has a retention, and',
     { ...OWN_ENGINE, ...to(s3(), { retention: Duration.days(1) }) },

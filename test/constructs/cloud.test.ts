@@ -2,25 +2,24 @@
 import { Cron, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { refusals } from './support';
-import { Defaults, Engine, ObjectStore, StatefulDatabaseProps } from '../../src';
+import { Engine, StatefulDatabaseProps, Backups, Bucket, InitialData, S3BucketOptions } from '../../src';
 import { deployment, orders } from '../connections/clients';
-import { backupClaim } from '../engines/shared/synthesized';
 
 type Props = Partial<StatefulDatabaseProps>;
 
 const LABELS = { 'azure.workload.identity/use': 'true' };
 
 /** The objects of the database, without the application. */
-function synthesize(props: Props = {}, store: Partial<ObjectStore> = {}): any[] {
+function synthesize(props: Props = {}, store: Partial<S3BucketOptions> = { secretName: 'store' }): any[] {
   const chart = Testing.chart();
-  const [claim, schedule] = [backupClaim(), Cron.daily()];
-  const objectStore = { path: 'backups', secretName: 'store', ...store };
+  const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', ...store });
   const database = orders(chart, {
-    engine: Engine.postgresql({ version: '17', archive: claim }),
+    engine: Engine.postgresql({ version: '17', standalone: true }),
+    replicas: 1,
     labels: LABELS,
     defaultDeny: true,
-    backup: { schedule, claim, objectStore, verify: { schedule } },
-    restore: { claim, objectStore },
+    backups: Backups.toBucket(bucket, { verify: { schedule: Cron.daily() } }),
+    initialData: InitialData.fromBackups(bucket),
     ...props,
   });
   const api = deployment(chart);
@@ -39,7 +38,7 @@ function rolesWith(objects: any[], check: (spec: any) => unknown): string[] {
   return specs.map(({ template }) => template.metadata.labels['app.kubernetes.io/name']).sort();
 }
 
-const TRANSFERS = ['archive', 'backup', 'restore', 'verify'];
+const TRANSFERS = ['backup', 'restore', 'verify'];
 const isProtected = ({ template }: any): boolean =>
   template.metadata.annotations?.['karpenter.sh/do-not-disrupt'] === 'true' &&
   template.metadata.annotations?.['cluster-autoscaler.kubernetes.io/safe-to-evict'] === 'false';
@@ -66,7 +65,7 @@ test('autoscalers leave working Jobs alone, and an eviction uses up no attempt w
   const objects = synthesize();
   expect(rolesWith(objects, isProtected)).toEqual([...TRANSFERS, 'migration'].sort());
   const withPolicy = rolesWith(objects, ({ podFailurePolicy }) => podFailurePolicy?.rules[0].action === 'Ignore');
-  expect(withPolicy).toEqual(['archive', 'migration', 'verify']);
+  expect(withPolicy).toEqual(['migration', 'restore', 'verify']);
   expect(withPolicy).toEqual(rolesWith(objects, ({ template }) => template.spec.restartPolicy === 'Never'));
   for (const version of ['1.28', '1.34']) expect(refusals(version, objects)).toEqual([]);
 });
@@ -78,14 +77,10 @@ test('only the pods that use the store get its ServiceAccount, and the way to th
   expect(JSON.stringify(objects.filter(({ kind }) => kind === 'RoleBinding'))).not.toContain('bucket');
   expect(refusals('1.34', objects)).toEqual([]);
   expect(reachingAgent(synthesize())).toEqual([]);
-  expect(() => synthesize({}, { serviceAccountName: 'My Bucket' })).toThrow('serviceAccountName of the object store');
+  expect(() => synthesize({}, { serviceAccountName: 'My Bucket' })).toThrow('serviceAccountName of the bucket');
 });
 
-test('the ServiceAccount of the database opens the agent too, and earlier defaults get none of all this', () => {
+test('the ServiceAccount of the database opens the agent too', () => {
   const serviceAccount = kplus.ServiceAccount.fromServiceAccountName(Testing.chart(), 'account', 'database');
-  expect(reachingAgent(synthesize({ serviceAccount }))).toEqual(TRANSFERS);
-  const earlier = synthesize({ serviceAccount });
-  expect(reachingAgent(earlier)).toEqual([]);
-  expect(rolesWith(earlier, (spec) => isProtected(spec) || spec.podFailurePolicy)).toEqual([]);
-  expect(rolesWith(earlier, lacksLabel)).toEqual(TRANSFERS);
+  expect(reachingAgent(synthesize({ serviceAccount }, {}))).toEqual(TRANSFERS);
 });

@@ -6,7 +6,7 @@ import '../../src/jest';
 function chartWith(props: Partial<StatefulDatabaseProps>) {
   const chart = Testing.chart();
   new StatefulDatabase(chart, 'db', {
-    engine: Engine.postgresql({ version: '17' }),
+    engine: Engine.postgresql({ version: '17', standalone: true }),
     replicas: 1,
     storage: Size.gibibytes(2),
     credentials: Credentials.fromSecretName('passwords'),
@@ -37,10 +37,10 @@ test.each([
   [Claim.existing('postgres-data'), { persistentVolumeClaim: { claimName: 'postgres-data' } }],
   [Claim.none(), { emptyDir: { sizeLimit: '2Gi' } }],
 ])('a volume of the pod takes the place of the template: %#', (claim, source) => {
-  const { volumeClaimTemplates, template } = setOf({ claim });
+  const { volumeClaimTemplates, template } = setOf({ claim, mayStartEmpty: true });
   expect(volumeClaimTemplates).toBeUndefined();
   expect(template.spec.volumes).toContainEqual({ name: 'data', ...source });
-  expect(template.spec.containers).toEqual(setOf({}).template.spec.containers);
+  expect(template.spec.containers).toEqual(setOf({ mayStartEmpty: true }).template.spec.containers);
 });
 
 test('a database on its claim and a cache without one are proved', () => {

@@ -1,38 +1,38 @@
 /** Goal: with the defaults of 1.3, each pod that a database brings can run where its servers run. */
-import { ApiObject, Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import { Cpu, Node, NodeLabelQuery, NodeTaintQuery } from 'cdk8s-plus-28';
 import {
   Credentials,
-  Defaults,
   Engine,
   InitialData,
   KubernetesVersion,
   StatefulDatabase,
   StatefulDatabaseProps,
   Zones,
+  Bucket,
+  Backups,
 } from '../../src';
 import { deployment, named, podSpecOf } from '../connections/clients';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
-import { withoutProperties } from './support';
 
 type Props = Partial<StatefulDatabaseProps>;
 
 const claim = backupClaim();
-const backup = { schedule: Cron.daily(), claim, objectStore: { path: 'backups', secretName: 'store' } };
+const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store' });
 const LIMITS = { cpu: { limit: Cpu.units(2) }, memory: { limit: Size.gibibytes(4) } };
 
 function synthesize(props: Props = {}, more?: (orders: StatefulDatabase, chart: Chart) => unknown): any[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
-  const { engine = Engine.postgresql({ version: '17' }) } = props;
+  const { engine = Engine.postgresql({ version: '17', standalone: true }) } = props;
   const orders = new StatefulDatabase(chart, 'orders', {
     engine,
-    replicas: 3,
+    replicas: props.engine ? 3 : 1,
     storage: Size.gibibytes(1),
     credentials: Credentials.generated(),
     metrics: true,
-    backup,
+    backups: Backups.toBucket(bucket, { scratchClaim: engine.applicationName.endsWith('search') ? claim : undefined }),
     initialData: InitialData.fromBackupsInClaim(claim, { file: 'orders-20260102T030000Z' }),
     ...props,
   });
@@ -80,17 +80,9 @@ test('all seven kinds of pod have the nodes, the pull secrets and the mesh of th
   );
 });
 
-test('without the switch, no pod follows the servers, and they request nothing', () => {
-  const objects = synthesize({ defaults: undefined }, place);
-  expect(templatesOf(objects).filter(({ spec }) => spec.tolerations)).toHaveLength(1);
-  expect(templatesOf(objects)[0].spec.containers[0].resources).toBeUndefined();
-  expect(JSON.stringify(objects)).not.toContain('nativeSidecar');
-  expect(withoutProperties(synthesize({}, place))).toEqual(withoutProperties(objects));
-});
-
 test('a backup keeps its own nodes, and a migration those of its application', () => {
   const scheduling = { attract: Node.labeled(NodeLabelQuery.is('pool', 'backups')) };
-  const objects = synthesize({ backup: { ...backup, scheduling } }, (orders, chart) => {
+  const objects = synthesize({ backups: Backups.toBucket(bucket, { scheduling }) }, (orders, chart) => {
     place(orders);
     orders.addDatabase('stock').addMigration({ image: 'api:1', before: [deployment(chart)] });
   });
@@ -110,14 +102,10 @@ test('Kubernetes 1.28 has no native sidecars to ask for', () => {
   expect(JSON.stringify(synthesize({ kubernetes: KubernetesVersion.of('1.28') }))).not.toContain('nativeSidecar');
 });
 
-test('unknown defaults are refused', () => {
-  expect(() => synthesize({ defaults: '2030' as Defaults })).toThrow('Write Defaults.V1_2 or Defaults.V1_3');
-});
-
 describe.each(ENGINES)('each container of $title', (descriptor) => {
   const props: Props = { ...secretsOf(descriptor), credentials: undefined, engine: engineOf(descriptor) };
-  if (descriptor.needsSecret === false) Object.assign(props, { credentials: undefined });
-  if (descriptor.hasBackups === false) Object.assign(props, { backup: undefined, restore: undefined });
+
+  if (descriptor.hasBackups === false) Object.assign(props, { backups: undefined, initialData: undefined });
   const lacking = (objects: any[], kind: string) =>
     containersOf(objects)
       .filter(({ resources }) => !resources?.[kind]?.cpu || !resources[kind].memory)

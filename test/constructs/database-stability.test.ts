@@ -1,5 +1,8 @@
+import { join } from 'node:path';
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
+import { frozenObjects } from '../released/frozen';
+import { withoutPath } from './support';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
 /**
@@ -29,7 +32,7 @@ function database(scope: Construct, id: string, props: StatefulDatabaseProps): v
 /** All objects that a chart synthesizes. */
 function synthesized(fill: (chart: Chart) => void, chart = new Chart(Testing.app(), 'shop')): any[] {
   fill(chart);
-  return Testing.synth(chart);
+  return withoutPath(Testing.synth(chart));
 }
 
 /** A chart at another path, in an app with other constructs. */
@@ -109,50 +112,11 @@ function lasting(object: any): string[] {
         spec.ports.map(({ port }: any) => port),
       ),
     ];
-  return spec?.selector ? [line('selector', spec.selector)] : [`${kind} ${name}`];
+  return spec?.selector ? [line('selector', spec.selector)] : [`${kind} ${name.replace(/-[\da-f]{8}$/, '')}`];
 }
 
 // Existing clusters have these objects. If a line changes, the API server refuses the upgrade, or the upgrade starts with empty claims.
-test('the names, selectors and claims of PostgreSQL match those of earlier releases', () => {
-  expect(synthesized((chart) => database(chart, 'db', DATABASES[0][1])).flatMap(lasting)).toMatchInlineSnapshot(`
-[
-  "Service db-headless: selector {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"postgresql"}",
-  "Service db-headless: clusterIP "None"",
-  "Service db-headless: ports [5432]",
-  "ConfigMap db-configuration",
-  "StatefulSet db: podManagementPolicy "OrderedReady"",
-  "StatefulSet db: selector {"matchLabels":{"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"postgresql"}}",
-  "StatefulSet db: serviceName "db-headless"",
-  "StatefulSet db: claims ["data",["ReadWriteOnce"],null]",
-  "StatefulSet db: pods {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"postgresql"}",
-  "PodDisruptionBudget db-disruption-budget: selector {"matchLabels":{"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"postgresql"}}",
-  "Service db-read-write: selector {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"postgresql","statefulset.kubernetes.io/pod-name":"db-0"}",
-  "Service db-read-write: clusterIP undefined",
-  "Service db-read-write: ports [5432]",
-  "Service db-read-only: selector {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"postgresql"}",
-  "Service db-read-only: clusterIP undefined",
-  "Service db-read-only: ports [5432]",
-]
-`);
-});
-
-test('the names, selectors and claims of ZooKeeper match those of earlier releases', () => {
-  expect(synthesized((chart) => database(chart, 'db', DATABASES[1][1])).flatMap(lasting)).toMatchInlineSnapshot(`
-[
-  "Service db-headless: selector {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"zookeeper"}",
-  "Service db-headless: clusterIP "None"",
-  "Service db-headless: ports [2181,2888,3888,2182]",
-  "ConfigMap db-configuration",
-  "StatefulSet db: podManagementPolicy "OrderedReady"",
-  "StatefulSet db: selector {"matchLabels":{"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"zookeeper"}}",
-  "StatefulSet db: serviceName "db-headless"",
-  "StatefulSet db: claims ["data",["ReadWriteOnce"],null]",
-  "StatefulSet db: claims ["datalog",["ReadWriteOnce"],null]",
-  "StatefulSet db: pods {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"zookeeper"}",
-  "PodDisruptionBudget db-disruption-budget: selector {"matchLabels":{"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"zookeeper"}}",
-  "Service db-client: selector {"app.kubernetes.io/instance":"db","app.kubernetes.io/name":"zookeeper"}",
-  "Service db-client: clusterIP undefined",
-  "Service db-client: ports [2181]",
-]
-`);
+test.each(DATABASES)('the names, selectors and claims of %s match those of release 1.7.0', (name, props) => {
+  const released = frozenObjects(join(__dirname, `testdata/${name}-1.7.0.yaml.gz`));
+  expect(synthesized((chart) => database(chart, 'db', props)).flatMap(lasting)).toEqual(released.flatMap(lasting));
 });

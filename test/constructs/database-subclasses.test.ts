@@ -1,6 +1,6 @@
 /** Goal: subclasses, copies and proxies of a StatefulDatabase work as they did in releases 1.3.0 and 1.4.0. */
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { Engine, StatefulDatabase, StatefulWorkload } from '../../src';
+import { Engine, StatefulDatabase, StatefulWorkload, Backups } from '../../src';
 import { backupClaim } from '../engines/shared/synthesized';
 
 const PROPS = {
@@ -63,7 +63,6 @@ test('a subclass can override the getter workload, or assign to it', () => {
 test('properties may be getters of a class', () => {
   const chart = Testing.chart();
   class Backup {
-    public readonly claim = backupClaim();
     public get schedule(): Cron {
       return Cron.hourly();
     }
@@ -71,8 +70,7 @@ test('properties may be getters of a class', () => {
   class Properties {
     public readonly engine = Engine.postgresql({ version: '17' });
     public readonly storage = Size.gibibytes(1);
-    public readonly credentialsSecretName = 'passwords';
-    public readonly backup = new Backup();
+    public readonly backups = Backups.toClaim(backupClaim(), new Backup());
     public get replicas(): number {
       return 2;
     }

@@ -1,7 +1,10 @@
-/** Goal: the shortest program with `Defaults.V1_4` is the safe one, and earlier programs only get a reminder. */
-import { App, Chart, Size, Testing } from 'cdk8s';
+/** Goal: the shortest program is the safe one. */
+import { Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
+import { ENGINES } from '../engines';
+import { backupClaim } from '../engines/shared/synthesized';
+import { Descriptor, engineOf, hasDatabasesOption, hasLogins } from '../engines/shared/descriptor';
 import { refusals, withoutProperties } from './support';
 import { warningsOf } from './warnings';
 import {
@@ -14,14 +17,18 @@ import {
   PostgresqlOptions,
   StatefulDatabase,
   StatefulDatabaseProps,
+  Backups,
+  Bucket,
+  InitialData,
 } from '../../src';
 
 type Props = Partial<StatefulDatabaseProps>;
 
+const BUCKET = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'key' });
 const postgresql = (options: Partial<PostgresqlOptions> = {}) => Engine.postgresql({ version: '17', ...options });
 
 function create(props: Props = {}, scope: Construct = Testing.chart(), id = 'orders'): StatefulDatabase {
-  const usual = { defaults: Defaults.V1_4, engine: postgresql(), replicas: 3, storage: Size.gibibytes(10) };
+  const usual = { engine: postgresql(), replicas: 3, storage: Size.gibibytes(10) };
   return new StatefulDatabase(scope, id, { ...usual, ...props });
 }
 
@@ -57,15 +64,6 @@ test('only the servers, the application and the accounts are admitted', () => {
   ]);
 });
 
-test('an engine that two databases share has failover only in the one with these defaults', () => {
-  const engine = postgresql();
-  expect(hasPatroni(connected({ engine }))).toBe(true);
-  const earlier = connected({ engine, defaults: Defaults.V1_3, credentials: Credentials.generated() });
-  expect(hasPatroni(earlier)).toBe(false);
-  expect(find(earlier, 'NetworkPolicy')).toBeUndefined();
-  expect(() => create({ engine, defaults: Defaults.V1_3 })).toThrow('PostgreSQL has no credentials');
-});
-
 test('an upgrade keeps the failover', () => {
   const upgrade = { version: '18', upgradeFrom: { version: '17' } };
   expect(connected({ engine: postgresql(upgrade) })).toEqual(
@@ -86,15 +84,6 @@ describe('standalone', () => {
     expect(() => create({ engine: postgresql(standalone) })).toThrow('Leave standalone out, which adds failover');
   });
 
-  test('is upgraded under defaults that add no failover', () => {
-    const upgrade = { version: '18', upgradeFrom: { version: '17' } };
-    expect(() => create({ engine: postgresql({ ...upgrade, ...standalone }), replicas: 1 })).toThrow(
-      'leave standalone out, and write defaults: Defaults.V1_3 with credentials and clients',
-    );
-    const advised = { defaults: Defaults.V1_3, credentials: Credentials.generated(), clients: [] };
-    expect(hasPatroni(connected({ engine: postgresql(upgrade), replicas: 1, ...advised }))).toBe(false);
-  });
-
   test('is the advice for one server without a claim', () => {
     const props = { claim: Claim.none(), replicas: 1 };
     expect(() => create(props)).toThrow(/failover and Claim.none\(\).*standalone: true/);
@@ -112,7 +101,6 @@ describe('standalone', () => {
 
 describe('passwords', () => {
   const TLS = { tlsSecretName: 'tls' };
-  const databases = [{ name: 'shop', credentialsSecretName: 'shop' }];
 
   test.each<[string, DatabaseEngine, Props?]>([
     ['Valkey', Engine.valkey({ version: '9.1' })],
@@ -125,7 +113,6 @@ describe('passwords', () => {
     ['Cassandra', Engine.cassandra({ version: '5.0' })],
     ['ClickHouse', Engine.clickhouse({ version: '25.8' })],
     ['OpenSearch', Engine.opensearch({ version: '3.4.0' }), TLS],
-    ['Kafka with users', Engine.kafka({ version: '4.3.1', databases }), TLS],
   ])('are generated for %s', (_, engine, props = {}) => {
     const database = create({ engine, ...props });
     expect(database.credentialsSecretName).toBe('orders-credentials');
@@ -147,10 +134,9 @@ describe('passwords', () => {
     expect(find(objectsOf(database), 'NetworkPolicy').spec.ingress.every(({ from }: any) => from)).toBe(true);
   });
 
-  test.each<Props>([{ credentials: Credentials.fromSecretName('own') }, { credentialsSecretName: 'own' }])(
-    'of the user stay',
-    (props) => expect(create(props).credentialsSecretName).toBe('own'),
-  );
+  test('of the user stay', () => {
+    expect(create({ credentials: Credentials.fromSecretName('own') }).credentialsSecretName).toBe('own');
+  });
 });
 
 describe('a NetworkPolicy that the program does not mention', () => {
@@ -163,17 +149,67 @@ describe('a NetworkPolicy that the program does not mention', () => {
   });
 });
 
-test.each([
-  [undefined, [expect.stringMatching(/^shop\/a: defaults is not set: [^\n]*Defaults.V1_7[^\n]*$/)]],
-  [Defaults.V1_2, []],
-  [Defaults.V1_3, []],
-])('with the defaults %s, an app with two databases prints %j', (defaults, lines) => {
-  const emit = jest.spyOn(process, 'emitWarning').mockImplementation();
-  const chart = new Chart(new App(), 'shop');
-  for (const id of ['a', 'b']) create({ defaults, credentials: Credentials.generated() }, chart, id);
-  chart.toJson();
-  expect(emit.mock.calls.map(([message]) => message)).toEqual(lines);
-  emit.mockRestore();
+test('Defaults.V1_7 selects nothing', () => {
+  const textOf = (props: Props): string =>
+    Chart.of(create({ clients: [], ...props }))
+      .toJson()
+      .map((each) => JSON.stringify(each))
+      .join();
+  expect(textOf({ defaults: Defaults.V1_7 })).toBe(textOf({}));
+  expect(find(objectsOf(create()), 'StatefulSet').metadata.annotations['cdk8s-stateful/defaults']).toBe('1.7');
+});
+
+describe('a program without types', () => {
+  const claim = backupClaim();
+  const databases = [{ name: 'shop', credentialsSecretName: 'shop' }];
+  const objectStore = { path: 'backups', secretName: 'store' };
+  const credentials = Credentials.fromSecretName('own');
+
+  test.each<[string, object, string, Props]>([
+    ['an earlier version', { defaults: '1.4' }, 'Leave it out, and run plan', {}],
+    ['a member that the enum has lost', { defaults: Reflect.get(Defaults, 'V1_4') }, 'Leave it out, and run plan', {}],
+    ['backup', { backup: { claim } }, 'Write backups: Backups.toClaim', { backups: Backups.toClaim(claim) }],
+    ['restore', { restore: { claim } }, 'Write initialData', { initialData: InitialData.fromBackupsInClaim(claim) }],
+    [
+      'credentialsSecretName',
+      { credentialsSecretName: 'own' },
+      'Write credentials: Credentials.fromSecretName(name)',
+      { credentials },
+    ],
+    [
+      'credentialsSecretKeys',
+      { credentials, credentialsSecretKeys: {} },
+      'fromSecretName(name, keys)',
+      { credentials },
+    ],
+    [
+      'objectStore',
+      { backups: Backups.toClaim(claim, { objectStore } as object) },
+      'Write backups: Backups.toBucket',
+      { backups: Backups.toBucket(BUCKET) },
+    ],
+    [
+      'archive',
+      { engine: postgresql({ archive: claim } as object) },
+      'Write backups: Backups.toBucket',
+      { backups: Backups.toBucket(BUCKET) },
+    ],
+  ])('is refused for %s', (_, removed, advice, advised) => {
+    expect(() => create(removed)).toThrow(advice);
+    expect(refusals('1.34', objectsOf(create(advised)))).toEqual([]);
+  });
+
+  test.each([...ENGINES.filter(hasLogins), { name: 'redis', version: '8.2' } as Descriptor])(
+    'has the option databases only if $name has no addDatabase',
+    (descriptor) => {
+      const declare = () => create({ engine: engineOf(descriptor, { databases }) });
+      if (hasDatabasesOption(descriptor)) expect(declare).not.toThrow();
+      else
+        expect(declare).toThrow(
+          'the engine has databases, which no longer exists: it would have no effect. Write addDatabase(',
+        );
+    },
+  );
 });
 
 test('two databases with the same id get one error each, until one has a name', () => {

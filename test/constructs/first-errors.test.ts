@@ -57,13 +57,3 @@ test.each<[string, (version: string) => DatabaseEngine, string, string]>([
   expect(() => create({ engine: engineOf(oldest) })).not.toThrow();
   expect(() => create({ engine: engineOf('latest') })).toThrow('Write a version that begins with its release');
 });
-
-test.each([Engine.postgresql({ version: '17' }), Engine.opensearch({ version: '3.4.0' })])(
-  'without defaults, the error about passwords advises the newest defaults first (%#)',
-  (engine) => {
-    expect(() => create({ engine, defaults: undefined })).toThrow(
-      /has no credentials: [^.]+\. For a new database, write defaults: Defaults\.V1_7, which generates them/,
-    );
-    expect(() => create({ engine })).toThrow(/has no credentials: [^.]+\. Create a Secret/);
-  },
-);

@@ -11,11 +11,10 @@ const CACHE = { engine: valkey({ 'maxmemory-policy': 'allkeys-lru' }) };
 const find = (kind: string, props: Props) => synthesized({ ...BASE, ...props }).find((each) => each.kind === kind);
 
 test.each<[string, Props, boolean]>([
-  ['the defaults of 1.3', {}, true],
-  ['earlier defaults', { defaults: undefined }, false],
-  ['earlier defaults, on request', { defaults: undefined, mayStartEmpty: false }, true],
+  ['by default', {}, true],
   ['mayStartEmpty', { mayStartEmpty: true }, false],
   ['a cache that evicts', CACHE, false],
+  ['a cache, on request', { ...CACHE, mayStartEmpty: false }, true],
   ['a cache that saves nothing', { engine: valkey({ appendonly: 'no', save: '' }) }, false],
   ['a cache with backups', { ...CACHE, ...backedUp() }, true],
   ['a preview', { persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE } }, false],

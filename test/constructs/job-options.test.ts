@@ -3,7 +3,7 @@ import { warningsOf } from './warnings';
 import { synthesized } from '../docs/program';
 
 function jobOf(role: string, properties: string): any {
-  const objects = synthesized(`new StatefulDatabase(chart, 'db', { defaults: Defaults.V1_4, replicas: 1, clients: [],
+  const objects = synthesized(`new StatefulDatabase(chart, 'db', { replicas: 1, clients: [],
     engine: Engine.postgresql({ version: '17' }), storage: Size.gibibytes(10), ${properties} }).addDatabase('shop')`);
   const { spec } = objects.find(({ kind, metadata }) => kind.endsWith('Job') && metadata.name.startsWith(`db-${role}`));
   return spec.jobTemplate?.spec ?? spec;

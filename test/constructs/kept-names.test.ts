@@ -29,17 +29,21 @@ test('it keeps a selector, a governing Service and the name of a claim', () => {
     serviceName: 'db-hl',
     volumeClaimTemplates: [{ metadata: { name: 'files' } }],
   });
-  expect(spec.template.spec.containers[0].volumeMounts[0].name).toBe('files');
+  expect(spec.template.spec.containers[0].volumeMounts).toContainEqual({
+    name: 'files',
+    mountPath: '/var/lib/postgresql/data',
+  });
   expect(named('Service', 'db-read-only')[0].spec.selector).toEqual({ app: 'old' });
 });
 
 test('it reads passwords and certificates from other keys', () => {
   const { spec, text } = synthesized({
-    credentialsSecretKeys: { password: 'admin' },
+    credentials: Credentials.fromSecretName('old', { password: 'admin' }),
     tlsSecretName: 'tls',
     tlsSecretKeys: { 'tls.crt': 'cert.pem', 'tls.key': 'key.pem' },
   });
-  expect(text.match(/(?<="secretKeyRef":\{"key":")[^"]+/g)).toEqual(['admin', 'replication-password']);
+  expect(text).toContain('{"key":"admin","path":"admin/password"}');
+  expect(text).not.toContain('"key":"password"');
   expect(spec.template.spec.volumes.find(({ secret }: any) => secret).secret.items).toEqual([
     { key: 'cert.pem', path: 'tls.crt' },
     { key: 'key.pem', path: 'tls.key' },
@@ -65,7 +69,9 @@ test('an added Service selects like one of the engine, or takes its place', () =
 
 test('Redis without Sentinel has a Service for its primary, and any number of servers', () => {
   const { spec, named } = synthesized({ engine: Engine.redis({ version: '8.2', sentinel: false }) });
-  expect(spec.template.spec.containers.map(({ name, image }: any) => [name, image])).toEqual([['redis', 'redis:8.2']]);
+  expect(spec.template.spec.containers.map(({ name, image }: any) => [name, image])).toEqual([
+    ['redis', 'docker.io/library/redis:8.2'],
+  ]);
   expect(named('Service', 'db-read-write')[0].spec.selector['statefulset.kubernetes.io/pod-name']).toBe('db-0');
 });
 

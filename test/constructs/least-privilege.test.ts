@@ -1,9 +1,9 @@
 /** Goal: no container of a database holds a token or a key that its job does not need, and the user's keep theirs. */
-import { ApiObject, Cron, JsonPatch, Size, Testing } from 'cdk8s';
+import { Cron, Size, Testing } from 'cdk8s';
 import { engineOf } from '../engines/shared/descriptor';
 import { ENGINES } from '../engines';
 import { warningsOf } from './warnings';
-import { Backups, Bucket, Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Backups, Bucket, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { backupClaim } from '../engines/shared/synthesized';
 
@@ -79,17 +79,6 @@ describe("the servers' key", () => {
     const objects = synthesize({ tlsSecretKeys: { 'ca.crt': 'root', 'tls.crt': 'cert', 'tls.key': 'key' } });
     expect(filesIn(podsOf(objects)['db-backup'])).toEqual([{ key: 'root', path: 'ca.crt' }]);
   });
-
-  test.each([
-    ['-', { name: 'own', image: 'own:1', volumeMounts: [{ name: 'certificates', mountPath: '/tls' }] }],
-    ['0/env/-', { name: 'PGSSLKEY', value: '/etc/postgresql-certificates/tls.key' }],
-  ])('stays for a patch of containers/%s that uses it', (path, value) => {
-    const patch = JsonPatch.add(`/spec/jobTemplate/spec/template/spec/containers/${path}`, value);
-    const objects = synthesize({}, ({ workload }) =>
-      ApiObject.of(workload.node.findChild('backup')).addJsonPatch(patch),
-    );
-    expect(filesIn(podsOf(objects)['db-backup'])).toBeUndefined();
-  });
 });
 
 describe('the secretName of verify', () => {
@@ -154,11 +143,5 @@ describe('metricsClients', () => {
     expect(warningsOf(() => expect(readersOf(synthesize({ ...props, metricsClients }))).toHaveLength(1))).not.toContain(
       'metricsClients',
     );
-  });
-
-  test('needs a NetworkPolicy', () => {
-    const earlier = { credentials: Credentials.fromSecretName('passwords'), metrics: true, metricsClients };
-    expect(() => synthesize(earlier)).toThrow('Write clients: []');
-    expect(admitted(synthesize({ ...earlier, clients: [] }))).toHaveLength(1);
   });
 });

@@ -2,7 +2,15 @@
 import { ApiObject, Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { warningsOf } from './warnings';
-import { Backups, CertificateOptions, Driver, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Backups,
+  CertificateOptions,
+  Driver,
+  Engine,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  Credentials,
+} from '../../src';
 import { ENGINES } from '../engines';
 import { engineOf } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
@@ -100,15 +108,16 @@ test.each<[string, (orders: StatefulDatabase) => unknown]>([
   expect([advised.addMonitor().kind, advised.addCertificate().kind]).toEqual(['ServiceMonitor', 'Certificate']);
 });
 
-test.each([
-  Engine.kafka({ version: '4.3.1', databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }),
-  Engine.opensearch({ version: '3.4.0' }),
-])('$applicationName names the call, and needs nothing beside it', (engine) => {
-  expect(() => Testing.synth(Chart.of(database({ engine })))).toThrow('Call addCertificate()');
-  const secured = database({ engine });
-  secured.addCertificate();
-  expect(Testing.synth(Chart.of(secured)).map(({ kind }) => kind)).toContain('Certificate');
-});
+test.each([Engine.kafka({ version: '4.3.1' }), Engine.opensearch({ version: '3.4.0' })])(
+  '$applicationName names the call, and needs nothing beside it',
+  (engine) => {
+    const props = { engine, credentials: Credentials.generated() };
+    expect(() => Testing.synth(Chart.of(database(props)))).toThrow('Call addCertificate()');
+    const secured = database(props);
+    secured.addCertificate();
+    expect(Testing.synth(Chart.of(secured)).map(({ kind }) => kind)).toContain('Certificate');
+  },
+);
 
 describe('the CA of the database', () => {
   test('signs its certificate, lasts ten years, and keeps its key', () => {

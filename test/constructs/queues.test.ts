@@ -13,8 +13,6 @@ import {
   StatefulDatabaseProps,
 } from '../../src';
 import { deployment } from '../connections/clients';
-
-const DATABASES = [{ name: 'shop', credentialsSecretName: 'shop' }];
 const QUEUES: [string, (options?: object) => DatabaseEngine][] = [
   ['rabbitmq', (options) => Engine.rabbitmq({ version: '4.3', ...options })],
   ['nats', (options) => Engine.nats({ version: '2.14.2', ...options })],
@@ -42,21 +40,12 @@ describe.each(QUEUES)('%s', (_name, engine) => {
     expect(two).toEqual(one);
   });
 
-  test('addDatabase says what earlier programs have to change', () => {
-    const earlier = servers(engine({ databases: DATABASES }), { ...SECURED }).database;
-    expect(() => earlier.addDatabase('blog')).toThrow(/First write defaults: Defaults.V1_7, and replace each entry/);
+  test("an application gets the password from the user's Secret through its login", () => {
     const { chart, database } = servers(engine(), SECURED);
     database.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') }).connect(deployment(chart));
     expect(JSON.stringify(Testing.synth(chart))).toContain(
       '"secretKeyRef":{"key":"password","name":"queue-login-shop"}',
     );
-  });
-
-  test('with databases, no container tries the logins', () => {
-    const { chart, database } = servers(engine({ databases: DATABASES }), SECURED);
-    database.database('shop').connect(deployment(chart));
-    const { containers } = podOf(Testing.synth(chart), 'Deployment', 'queue-accounts').spec;
-    expect(containers.map(({ name }: any) => name)).toEqual(['passwords']);
   });
 
   test('has no readers', () => {
@@ -113,10 +102,8 @@ test('a search engine needs only addCertificate', () => {
   expect(database.certificateNames).toEqual(second.database.certificateNames);
 });
 
-test('one server of NATS, which would never be ready, is refused, or gets a warning with earlier defaults', () => {
+test('one server of NATS, which would never be ready, is refused', () => {
   expect(() => servers(nats(), { replicas: 1 })).toThrow('Write replicas: 3, and on a single node also antiAffinity');
-  const earlier = { ...SECURED, replicas: 1 };
-  expect(warningsOf(() => servers(nats(), earlier))).toContain('never becomes ready');
 });
 
 test('a user of NATS has one account', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { App, Chart, ChartProps, Size, Testing, Yaml, YamlOutputType } from 'cdk8s';
 import { loadAll } from 'js-yaml';
 import { commentedScripts } from '../../projenrc/scripts';
-import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { deployment } from '../connections/clients';
 import { snippet, textOf } from '../docs/manual';
@@ -44,8 +44,8 @@ function expectMountable(objects: any[]): void {
   }
 }
 
-describe.each(VARIANTS.filter(({ name }) => name.endsWith('latest defaults')))('$name', ({ objects }) => {
-  // The application of some variants has a second database with earlier defaults.
+describe.each(VARIANTS.filter(({ name }) => name.endsWith('all features')))('$name', ({ objects }) => {
+  // The application of some variants has a second database.
   const own = objects.filter(({ metadata }) => metadata.name.startsWith('db'));
 
   test('has scripts only in ConfigMaps, which come last', () => {
@@ -140,13 +140,4 @@ test('the files that the manual marks as generated have all scripts but the SQL 
   const marked = textOf('how-to/update-the-library').match(/[\w.-]+(?= linguist-generated)/g)!;
   const withScripts = readdirSync(outdir).filter((file) => hasScript(readFileSync(join(outdir, file), 'utf8')));
   expect(new Set(withScripts)).toEqual(new Set([...marked, 'ConfigMap.orders-accounts.k8s.yaml']));
-});
-
-test('earlier defaults keep their scripts in the commands, and the order of their objects', () => {
-  const objects = shop({}, { credentials: Credentials.generated() });
-  expect(named(objects, 'db-scripts')).toBeUndefined();
-  expect(JSON.stringify(objects)).not.toContain('fluxcd.io');
-  expect(objects.indexOf(named(objects, 'db-configuration'))).toBeLessThan(
-    objects.findIndex(({ kind }) => kind === 'StatefulSet'),
-  );
 });

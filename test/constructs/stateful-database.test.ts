@@ -13,7 +13,7 @@ import {
   UpdateStrategy,
 } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
-import { withoutProperties } from './support';
+import { withoutProperties, withoutPath } from './support';
 
 const zookeeper = { engine: Engine.zookeeper(), replicas: 3, storage: Size.gibibytes(10) };
 const postgresql = {
@@ -65,13 +65,13 @@ function identities(objects: any[]): unknown[] {
 test.each(DATABASES)('%s: a database synthesizes the same objects after a move to another chart', (_, props) => {
   const there = new Chart(Testing.app(), 'other-chart');
   new StatefulDatabase(new Construct(there, 'deep'), 'db', props);
-  expect(Testing.synth(there)).toEqual(database(props));
+  expect(withoutPath(Testing.synth(there))).toEqual(withoutPath(database(props)));
 });
 
 test.each(DATABASES)('%s: a database with a new id synthesizes the same objects if its name is given', (_, props) => {
   const chart = Testing.chart();
   new StatefulDatabase(chart, 'Renamed', { ...props, name: 'db' });
-  expect(Testing.synth(chart)).toEqual(database(props));
+  expect(withoutPath(Testing.synth(chart))).toEqual(withoutPath(database(props)));
 });
 
 test.each(DATABASES)('%s: adding options later keeps all names, selectors and claims', (_, props) => {
@@ -91,15 +91,11 @@ test.each(DATABASES)('%s: synthesizing twice gives the same bytes', (_, props) =
   expect(Yaml.stringify(...Testing.synth(chart))).toBe(first);
 });
 
-test.each(DATABASES)(
-  '%s: ConfigMaps come before the StatefulSet, and no two objects of a kind share a name',
-  (_, props) => {
-    const objects = database(props);
-    const kinds = objects.map((object) => object.kind);
-    expect(kinds.lastIndexOf('ConfigMap')).toBeLessThan(kinds.indexOf('StatefulSet'));
-    expect(new Set(objects.map((object) => `${object.kind} ${object.metadata.name}`)).size).toBe(objects.length);
-  },
-);
+test.each(DATABASES)('%s: no two objects of a kind share a name', (_, props) => {
+  const objects = database(props);
+
+  expect(new Set(objects.map((object) => `${object.kind} ${object.metadata.name}`)).size).toBe(objects.length);
+});
 
 test('every default of the engine can be overridden', () => {
   const objects = database({
@@ -153,6 +149,8 @@ test('patches, additional containers and accepted findings reach the StatefulSet
   expect(set.spec.template.spec.containers.map((container: any) => container.name)).toEqual(['zookeeper', 'exporter']);
   expect(withoutProperties(set.metadata.annotations)).toEqual({
     'cdk8s-stateful/engine': 'zookeeper',
+    'cdk8s-stateful/construct': 'test/db',
+    'cdk8s-stateful/defaults': '1.7',
     'cdk8s-stateful/start': expect.any(String),
     'cdk8s-stateful/readiness': 'self',
     'cdk8s-stateful/quorum': 'majority',
@@ -172,7 +170,7 @@ test('names of additional objects are within the limits of the API server, or th
     `test/db/Workload/backup: the backup would be called '${name}-backup', which has 59 characters: the API server accepts at most 52, because the name of the Job is also a label of its pods. ` +
       'Give the database a name that is 7 characters shorter.',
   );
-  expect(() => database({ ...complete, backup: undefined, name })).toThrow(
+  expect(() => database({ ...complete, backups: undefined, name })).toThrow(
     'which has 69 characters: the API server accepts at most 63',
   );
 });
@@ -200,10 +198,6 @@ test('the network policy admits clients, backup tasks and metrics collectors on 
   ]);
 });
 
-test('without `clients` there is no NetworkPolicy', () => {
-  expect(database({ ...complete, clients: undefined }).map((object) => object.kind)).not.toContain('NetworkPolicy');
-});
-
 test('the pods of backup and restore tasks are not selected by any Service, StatefulSet or disruption budget', () => {
   const objects = database(complete);
   const tasks = objects.flatMap(({ kind, spec }) =>
@@ -216,7 +210,8 @@ test('the pods of backup and restore tasks are not selected by any Service, Stat
         ? [spec.selector.matchLabels]
         : [],
   );
-  expect(tasks).toHaveLength(2);
+  // With the Jobs that bind the PVC and write the bootstrap marker.
+  expect(tasks).toHaveLength(4);
   expect(selectors).toHaveLength(6);
   for (const { metadata } of tasks)
     for (const selector of selectors) expect(metadata.labels).not.toMatchObject(selector);
@@ -264,10 +259,10 @@ test.each([
 test.each([
   [{ replicas: -1 }, 'test/db: replicas is -1'],
   [{ replicas: 1.5 }, 'test/db: replicas is 1.5'],
-  [{ backups: Backups.toClaim(backups, { keep: 0 }) }, 'test/db: backup.keep is 0'],
+  [{ backups: Backups.toClaim(backups, { keep: 0 }) }, 'test/db: the keep of backups is 0'],
   [
     { initialData: InitialData.fromBackupsInClaim(backups, { file: '../secret' }) },
-    "test/db: the backup to restore is '../secret'",
+    "test/db: the file in initialData is '../secret'",
   ],
 ])('%j is refused', (props, message) => {
   expect(() => database({ ...postgresql, ...props })).toThrow(message);

@@ -4,7 +4,7 @@ import { StatefulWorkload, StatefulWorkloadProps } from '../../src';
 import { admit, isAdmittedKind } from '../../src/admission/admit';
 import { defaultGates } from '../../src/kubernetes/gates';
 import { versionIn } from '../../src/kubernetes/version';
-import { PROPERTIES_ANNOTATION } from '../../src/manifest/annotations';
+import { PROPERTIES_ANNOTATION, CONSTRUCT_ANNOTATION } from '../../src/manifest/annotations';
 
 /** The oldest known version, the default of the prover, and a recent version. */
 export const VERSIONS = ['1.28', '1.34', '1.36'];
@@ -85,3 +85,7 @@ function applied(object: any): any {
 /** The objects without the annotation that quotes the program, in which two spellings of one database differ. */
 export const withoutProperties = <T>(manifests: T): T =>
   JSON.parse(JSON.stringify(manifests, (key, value) => (key === PROPERTIES_ANNOTATION ? undefined : value)));
+
+/** The objects without the annotation that names the path of the construct. */
+export const withoutPath = <T>(manifests: T): T =>
+  JSON.parse(JSON.stringify(manifests, (key, value) => (key === CONSTRUCT_ANNOTATION ? undefined : value)));

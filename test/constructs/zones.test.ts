@@ -37,7 +37,9 @@ test("the right to read nodes goes to the user's account, and its token only to 
     }),
     'shop',
   );
-  expect(find(objects, 'ServiceAccount')).toBeUndefined();
+  expect(objects.filter(({ kind }) => kind === 'ServiceAccount').map(({ metadata }) => metadata.name)).toEqual([
+    'events-record',
+  ]);
   expect(find(objects, 'ClusterRoleBinding').subjects).toEqual([
     { kind: 'ServiceAccount', name: 'own', namespace: 'shop' },
   ]);

@@ -14,7 +14,6 @@ import * as kplus from '../../src/constructs/kplus';
 import { losses, overview } from '../../src/jest';
 import { planText } from '../../src/report/plan/text';
 import { refusals } from '../constructs/support';
-import { backupClaim } from '../engines/shared/synthesized';
 import { planOf } from '../plan/manifests';
 import { findingsBy, policy } from '../prove/rules/database';
 
@@ -132,7 +131,6 @@ const withAccount = (serviceAccountName: string): Props => ({
 });
 
 test.each<[string, Props, Props]>([
-  ['Leave archive out', { engine: postgresql({ archive: backupClaim() }) }, {}],
   ['Leave archive_command out', { engine: postgresql({ parameters: { archive_command: 'true' } }) }, {}],
   ['AZURE_STORAGE_SAS_TOKEN', to(Bucket.azure(azure)), to(Bucket.azure({ ...azure, secretName: 'store' }))],
   ["Write 'own' for the bucket too", withAccount('writer'), withAccount('own')],
@@ -164,10 +162,8 @@ test('the table of losses and the overview know it', () => {
       initialData: InitialData.fromBackups(BUCKET, { name: 'old' }),
     }),
   );
-  expect(text).toContain(
-    'continuous to s3://backups/production/orders.pgbackrest, for 14 days, encrypted by the Secret key',
-  );
-  expect(text).toContain('from s3://backups/production/old.pgbackrest, up to the latest write');
+  for (const line of ['backups.retention: 14 days', 'backups.encryptionSecretName: key', 'initialData.name: old'])
+    expect(text).toContain(line);
 });
 
 test.each<[string, Props, Props]>([

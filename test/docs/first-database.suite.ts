@@ -3,7 +3,7 @@ import { SECTIONS, Tutorial } from './tutorial';
 import { HELPERS } from '../../src/images/helpers';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { Cluster } from '../nodes/cluster';
-import { curlImage } from '../../src/constructs/toolkit/images/default-image';
+import { withRegistry } from '../../src/constructs/toolkit/images/default-image';
 
 let cluster: Cluster;
 let tutorial: Tutorial;
@@ -12,7 +12,7 @@ const POOLER = SECTIONS.indexOf('A pooler');
 beforeAll(() => {
   cluster = new Cluster({ imageOf: postgresqlImage });
   cluster.enforcesPolicies = true;
-  cluster.load('docker.io/library/postgres:17-trixie', curlImage({ defaults: '1.7' }), HELPERS.pooler.image);
+  cluster.load('docker.io/library/postgres:17-trixie', withRegistry(HELPERS.curl.image), HELPERS.pooler.image);
   tutorial = new Tutorial((command) =>
     cluster.type(command).catch((error) => {
       throw new Error(`${error.message}\n${cluster.describe()}`);

@@ -3,10 +3,11 @@
  * that was down, failovers and a major upgrade, all under load. Each test goes on from the last.
  */
 import { Cron, Duration } from 'cdk8s';
+import { BUCKET } from '../engines/shared/stored-backup';
 import { runJob } from './jobs';
 import { expectObjectiveKept, expectProved, loseCluster, SPREAD, statedOutages } from './outages';
-import { Backups, Bucket, InitialData } from '../../src';
-import { ADDRESS, Store } from '../continuous/store';
+import { Backups, InitialData } from '../../src';
+import { Store } from '../continuous/store';
 import { successorOf } from '../engines/postgresql/failover';
 import { patroniRoles } from '../engines/postgresql/replication';
 import { ask } from '../engines/postgresql/sql';
@@ -20,8 +21,6 @@ import { checkSet } from '../fixture/history';
 import { Recording } from '../fixture/recording';
 import { Cluster } from '../nodes/cluster';
 import { BACKUPS_SINCE, HISTORY, pattern, RESTORED_FROM_HISTORY, VERIFIED_HISTORY } from '../messages';
-
-const BUCKET = Bucket.s3({ name: 'shop-backups', secretName: 'store', ...ADDRESS });
 const ENCRYPTED = { encryptionSecretName: 'passphrase' };
 const backups = Backups.toBucket(BUCKET, {
   ...ENCRYPTED,

@@ -2,11 +2,13 @@
  * Goal: an aged database survives the loss of a zone. After the loss of everything but the bucket, one apply brings back
  * its rows and rights, and its writes up to the stated recovery point objective.
  */
+import { Store } from '../continuous/store';
+import { toolImage } from '../engines/shared/tool-images';
 import { awaitJob, outcomeOf, runJob } from './jobs';
 import { expectObjectiveKept, expectProved, loseCluster, survivesLostZone } from './outages';
-import { applications, createSite, restoring, startBucket } from './site';
+import { applications, createSite, RESTORING } from './site';
 import { DrillSubject } from './subject';
-import { backupsIn, endedAfter } from '../engines/shared/drill';
+import { endedAfter, withCluster } from '../engines/shared/drill';
 import { Fixture } from '../fixture/fixture';
 import { Call } from '../fixture/history';
 import { BEGINS_AGAIN, pattern, RESTORED_ALREADY } from '../messages';
@@ -31,8 +33,7 @@ async function age(site: Fixture, subject: DrillSubject): Promise<string> {
   const description = await runIn(site, 'shop-0', server.describe);
   for (const part of described) expect(description).toContain(part);
 
-  expect(await runJob(site, 'backup')).toMatch(/^succeeded.*Deleted shop-/s);
-  const [file] = backupsIn(site.cluster);
+  const [, file] = /^succeeded.*Uploaded (\S+)/s.exec(await runJob(site, 'backup'))!;
   expect(await runJob(site, 'verify')).toMatch(new RegExp(`^succeeded.*Verified ${file}: ${verified}`, 's'));
   return description;
 }
@@ -78,7 +79,7 @@ async function recover(
 ): Promise<void> {
   const { client, server } = subject;
   site.keep(applications(subject, 2));
-  site.apply(restoring());
+  site.apply(RESTORING);
   await interruptRestore(site, subject);
   await site.settled();
   await site.cluster.type('kubectl rollout status deployment/auditor');
@@ -93,22 +94,23 @@ async function recover(
   // An update of the library runs the Job again, when the bucket has newer backups.
   expect(await runJob(site, 'backup')).toMatch(/^succeeded/);
   await site.cluster.type('kubectl delete job --selector app.kubernetes.io/name=restore --cascade=foreground');
-  site.apply(restoring());
+  site.apply(RESTORING);
   expect(await outcomeOf(site, 'shop-restore')).toMatch(pattern`^succeeded.*${RESTORED_ALREADY}`);
   expect(await runIn(site, 'auditor', client.count)).toBe('1001');
 }
 
 export function testDrill(subject: DrillSubject): void {
-  test(`${subject.target.descriptor.title} survives its zone, and comes back from the bucket`, () =>
-    endedAfter(startBucket(), async (bucket) => {
+  test(`${subject.target.descriptor.title} keeps what it states about outages, and comes back from the bucket`, () =>
+    withCluster({ imageOf: (name) => toolImage(name)! }, async (elsewhere) => {
+      const store = new Store(elsewhere);
       let description = '';
       let calls: readonly Call[] = [];
-      await endedAfter(createSite(subject, bucket), async (lost) => {
-        expectProved(lost.synthesize());
+      await endedAfter(createSite(subject, store), async (lost) => {
+        expectProved(lost.synthesize(), subject.isStandalone ? 1 : 2);
         description = await age(lost, subject);
-        await survivesLostZone(lost);
+        if (!subject.isStandalone) await survivesLostZone(lost);
         calls = await loseBetweenDumps(lost);
       });
-      await endedAfter(createSite(subject, bucket), (rebuilt) => recover(rebuilt, subject, description, calls));
+      await endedAfter(createSite(subject, store), (rebuilt) => recover(rebuilt, subject, description, calls));
     }));
 }

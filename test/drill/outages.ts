@@ -28,10 +28,10 @@ export const statedOutages = (engine: string): Guarantee[] => [
 export const SPREAD: Edit = { props: { topologySpreadConstraints: [{ topology: Topology.ZONE }] } };
 
 /** The test's store has the address of a Service, and stands for a bucket outside of the cluster. */
-export function expectProved(objects: readonly any[]): void {
+export function expectProved(objects: readonly any[], statements = 2): void {
   const [{ summary }] = prove(read(textOf(objects).replaceAll(ADDRESS.endpoint, 'https://s3.example.com'))).sets;
   const stated = summary!.statements.filter(({ guarantee }) => guarantee?.startsWith('stated/'));
-  expect(stated.map(({ status }) => status)).toEqual(['proved', 'proved']);
+  expect(stated.map(({ status }) => status)).toEqual(Array(statements).fill('proved'));
 }
 
 function nodesInZoneOf({ cluster }: Fixture, pod: string): string[] {

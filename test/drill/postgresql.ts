@@ -37,6 +37,7 @@ printf '%s\\n' "$dump" | grep '^ALTER ROLE .* IN DATABASE ' | sort`;
 
 export const POSTGRESQL_DRILL: DrillSubject = {
   target: POSTGRESQL,
+  isStandalone: true,
   extensions: ['pg_trgm'],
   client: {
     migrate: `${PSQL} -c 'CREATE TABLE IF NOT EXISTS orders (id serial PRIMARY KEY, item text)'`,

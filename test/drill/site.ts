@@ -1,22 +1,19 @@
 /** The example with backups in a bucket, a migration and a second application. */
 import { ApiObject, Cron } from 'cdk8s';
+import { STANDALONE } from '../engines/postgresql/variants';
+import { Store } from '../continuous/store';
+import { BUCKET } from '../engines/shared/stored-backup';
 import { SPREAD, statedOutages } from './outages';
 import { DrillSubject } from './subject';
-import { Access, Credentials, RestoreOptions } from '../../src';
+import { Access, Backups, Credentials, InitialData } from '../../src';
 import { startObjectStore } from '../engines/shared/drill';
-import { backupClaim } from '../engines/shared/synthesized';
 import { toolImage } from '../engines/shared/tool-images';
 import { IDLE } from '../fixture/client';
 import { combine, Edit } from '../fixture/example';
 import { Fixture } from '../fixture/fixture';
-import { readSecret } from '../fixture/secrets';
 import { Cluster } from '../nodes/cluster';
 
-const STORED = { claim: backupClaim(), objectStore: { path: 'bucket/production', secretName: 'store' } };
-
-export const restoring = (options: Partial<RestoreOptions> = {}): Edit => ({
-  props: { restore: { ...STORED, ...options } },
-});
+export const RESTORING: Edit = { props: { initialData: InitialData.fromBackups(BUCKET) } };
 
 /** An S3 server in a namespace that no disaster reaches. */
 export function startBucket(): Cluster {
@@ -25,10 +22,13 @@ export function startBucket(): Cluster {
   return bucket;
 }
 
-export const applications = ({ target, extensions, client }: DrillSubject, passwordVersion?: number): Edit => ({
+export const applications = (
+  { target, extensions, client, isStandalone }: DrillSubject,
+  passwordVersion?: number,
+): Edit => ({
   declare: (servers, chart) => {
     const [{ image }] = servers.workload.containers;
-    servers.require(...statedOutages(target.descriptor.name));
+    servers.require(...statedOutages(target.descriptor.name).slice(isStandalone ? 1 : 0));
     const name = 'auditor';
     const labels = { app: name };
     const containers = [{ name, image, command: IDLE }];
@@ -43,11 +43,10 @@ export const applications = ({ target, extensions, client }: DrillSubject, passw
 });
 
 /** A new namespace in place of a cluster. It has only the Secrets that the user keeps elsewhere. */
-export function createSite(subject: DrillSubject, bucket: Cluster, more: Edit = {}): Fixture {
-  const backup = { ...STORED, schedule: Cron.everyMinute(), keep: 1, verify: { schedule: Cron.daily() } };
-  const secrets = { auditor: { password: 'secret' }, store: readSecret(bucket, 'store') };
-  const edit = combine(applications(subject), { props: { backup } }, SPREAD, more);
-  const site = new Fixture(subject.target, { ...edit, secrets });
-  site.cluster.provision('backups', 1024);
+export function createSite(subject: DrillSubject, store: Store): Fixture {
+  const backups = Backups.toBucket(BUCKET, { schedule: Cron.everyMinute(), verify: { schedule: Cron.daily() } });
+  const edit = combine(applications(subject), { props: { backups } }, subject.isStandalone ? STANDALONE : SPREAD);
+  const site = new Fixture(subject.target, { ...edit, secrets: { auditor: { password: 'secret' } } });
+  store.connect(site.cluster);
   return site;
 }

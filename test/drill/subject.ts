@@ -3,6 +3,8 @@ import { Target } from '../fixture/fixture';
 /** An engine in the drill. All commands are for `sh` in the image of the servers, and fail if the server refuses them. */
 export interface DrillSubject {
   readonly target: Target;
+  /** PostgreSQL with failover writes no dumps to a bucket. One server survives no zone. */
+  readonly isStandalone?: true;
   readonly extensions?: string[];
   /** These run with the variables of `connect`. */
   readonly client: {

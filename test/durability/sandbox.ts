@@ -15,7 +15,7 @@ const OMITTED = ['accounts.sh', 'databases.sh', 'passfile.sh', 'hand-over.sh'];
 export type Edit = readonly [before: string, after: string];
 
 /** The example on the engine's page, or the same without `defaults`, `credentials`, TLS and databases. */
-export type Configuration = 'example' | 'earlier defaults';
+export type Configuration = 'example' | 'without marker';
 
 /** The engine, its stubs, and the files that outlast a run. */
 export interface Setup {
@@ -141,12 +141,12 @@ export class Sandbox {
     const descriptor = ENGINES.find(({ name }) => name === this.form.engine)!;
     const example = { props: { name: 'db', replicas }, options: this.form.options };
     const secrets = descriptor.needsTls ? { tlsSecretName: undefined } : secretsOf(descriptor);
-    const earlier = {
-      props: { defaults: undefined, credentials: undefined, ...secrets },
+    const variant = {
+      props: { mayStartEmpty: true, credentials: undefined, ...secrets },
       options: { databases: undefined },
     };
     const chart = Testing.chart();
-    addExample(chart, descriptor, this.configuration === 'example' ? example : combine(example, earlier));
+    addExample(chart, descriptor, this.configuration === 'example' ? example : combine(example, variant));
     let isEdited = false;
     const objects: any[] = JSON.parse(JSON.stringify(Testing.synth(chart)), (_, value) => {
       if (typeof value !== 'string') return value;

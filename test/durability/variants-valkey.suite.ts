@@ -2,5 +2,5 @@ import { defineSearch } from './define-search';
 import { SENTINEL } from './forms/sentinel';
 import { VALKEY } from './forms/valkey';
 
-defineSearch(SENTINEL, 'earlier defaults');
-defineSearch(VALKEY, 'earlier defaults');
+defineSearch(SENTINEL, 'without marker');
+defineSearch(VALKEY, 'without marker');

@@ -2,8 +2,8 @@ import { defineSearch } from './define-search';
 import { KAFKA, MONGODB, RABBITMQ, ZOOKEEPER } from './forms/empty-voter';
 import { ETCD } from './forms/etcd';
 
-defineSearch(KAFKA, 'earlier defaults');
-defineSearch(MONGODB, 'earlier defaults');
-defineSearch(RABBITMQ, 'earlier defaults');
-defineSearch(ZOOKEEPER, 'earlier defaults');
-defineSearch(ETCD, 'earlier defaults');
+defineSearch(KAFKA, 'without marker');
+defineSearch(MONGODB, 'without marker');
+defineSearch(RABBITMQ, 'without marker');
+defineSearch(ZOOKEEPER, 'without marker');
+defineSearch(ETCD, 'without marker');

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import * as ts from 'typescript';
 import { EXPECTATIONS, findExpectation } from './expected';
-import { latestExpectation, latestRow } from './latest-defaults';
+
 import { planRow, versionsOf } from './outcome';
-import { LIBRARY_ROWS, OPTIONS, PROPERTIES, rowNames } from './rows';
+import { OPTIONS, PROPERTIES, rowNames } from './rows';
 import { planText } from '../../src/report/plan/text';
 import { IS_THOROUGH } from '../breadth';
 import { ENGINES } from '../engines';
@@ -51,21 +51,10 @@ describe.each(ENGINES)('plan gives the expected answers for $name', (engine) => 
   test.each(names)('%s', (name) => expect(planRow(engine, name)).toEqual(findExpectation(engine, name).answers));
 });
 
-const WITH_LATEST = ENGINES.filter(({ name }) => name === 'postgresql' || IS_THOROUGH);
-
-describe.each(WITH_LATEST)('plan gives the expected answers for $name with the latest defaults', (engine) => {
-  const own = rowNames(engine).filter((name) => name !== 'defaults' && !LIBRARY_ROWS.has(name));
-  const differs = (name: string) => latestExpectation(engine, name) !== findExpectation(engine, name);
-
-  test.each(IS_THOROUGH ? own : own.filter(differs))('%s', (name) => {
-    expect(planRow(engine, name, latestRow(engine, name))).toEqual(latestExpectation(engine, name).answers);
-  });
-});
-
-test('the steps that add failover do not wait for themselves', () => {
-  const [[before, after]] = versionsOf(
+test('the steps that give a standalone server failover do not wait for themselves', () => {
+  const [, , [before, after]] = versionsOf(
     ENGINES.find(({ name }) => name === 'postgresql')!,
-    'failover',
+    'standalone',
   );
   expect(planText(planOf(before!, after!))).toMatch(
     /instead +1\. pause[^]*delete pod db-0[^]*all servers have to stop/,

@@ -52,12 +52,12 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'They are part of the pod template.',
   },
   {
-    names: ['archive', 'upgradeFrom'],
+    names: ['upgradeFrom'],
     answers: ['rolls', '-', 'rolls'],
     reason: 'The pods get other containers or volumes.',
   },
   {
-    names: ['asynchronous', 'sentinel'],
+    names: ['asynchronous', 'sentinel', 'standalone'],
     answers: ['`rejected`', '-', '`rejected`'],
     reason: 'The two modes differ in `podManagementPolicy`, which is immutable.',
   },
@@ -67,19 +67,25 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'A replica cannot follow while only one side has a password.',
   },
   {
-    names: ['backup', 'backups', 'evictableJobs', 'initialData', 'restore'],
+    names: ['backups', 'evictableJobs', 'initialData'],
     engines: ['clickhouse', 'kafka'],
     answers: ['-', '-', '-'],
     reason: 'These engines have no backups.',
   },
   {
-    names: ['backup', 'backups', 'initialData', 'restore'],
+    names: ['backups', 'initialData'],
+    engines: ['postgresql'],
+    answers: ['rolls', 'live', 'rolls'],
+    reason: 'The first of them with a bucket adds pgBackRest.',
+  },
+  {
+    names: ['backups', 'initialData'],
     engines: ['elasticsearch', 'opensearch'],
     answers: ['rolls', 'live', 'rolls'],
     reason: 'The servers mount the PVC of the snapshots.',
   },
   {
-    names: ['backup', 'backupImage', 'backups', 'initialData', 'repairSchedule', 'restore'],
+    names: ['backupImage', 'backups', 'initialData', 'repairSchedule'],
     answers: ['live', 'live', 'live'],
     reason: 'Only a CronJob or a Job changes.',
   },
@@ -94,7 +100,12 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The volumeClaimTemplates, the selector and `serviceName` are immutable.',
   },
   {
-    names: ['clients', 'clientServices', 'metricsClients', 'persistentVolumeClaimRetentionPolicy'],
+    names: ['persistentVolumeClaimRetentionPolicy'],
+    answers: ['rolls', 'live', 'rolls'],
+    reason: 'Without `backups`, a policy that deletes PVCs removes the bootstrap marker.',
+  },
+  {
+    names: ['clients', 'clientServices', 'metricsClients'],
     answers: ['live', 'live', 'live'],
     reason: 'The pod template stays the same.',
   },
@@ -125,54 +136,13 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The other servers keep the old passwords, so the new Secret has to have the same ones.',
   },
   {
-    names: ['credentialsSecretKeys'],
-    engines: ['etcd', 'zookeeper'],
-    answers: ['nothing', 'nothing', 'nothing'],
-    reason: 'These servers read no password.',
-    isDeprecated: true,
-  },
-  {
-    names: ['credentialsSecretKeys'],
-    answers: ['`accounts`', '`accounts`', '`accounts`'],
-    reason: 'Another key can have another password.',
-    isDeprecated: true,
-  },
-  {
-    names: ['credentialsSecretName'],
-    engines: ['etcd'],
-    answers: ['-', '-', '-'],
-    reason: 'etcd refuses the property.',
-    isDeprecated: true,
-  },
-  {
-    names: ['credentialsSecretName'],
-    engines: ['zookeeper'],
-    answers: ['-', 'nothing', '-'],
-    reason: 'ZooKeeper ignores the property.',
-    isDeprecated: true,
-  },
-  {
-    names: ['credentialsSecretName'],
-    answers: ['-', '`accounts`', '-'],
-    reason: 'Another Secret can have other passwords.',
-    isDeprecated: true,
-  },
-  {
-    names: ['databases'],
-    engines: ['postgresql'],
-    answers: ['`accounts`', '`accounts`', 'live'],
-    reason: 'The first database ends the logins of the superuser over the network. Another name is an empty database.',
-    isDeprecated: true,
-  },
-  {
-    names: ['databases'],
-    engines: ['mariadb', 'mongodb', 'mysql', 'valkey'],
+    names: ['addDatabase'],
+    engines: ['mariadb', 'mongodb', 'mysql', 'postgresql', 'valkey'],
     answers: ['live', '`accounts`', 'live'],
     reason: 'Running servers apply the declarations. Another name is an empty database.',
-    isDeprecated: true,
   },
   {
-    names: ['databases'],
+    names: ['addDatabase', 'databases'],
     answers: ['rolls', '`accounts`', 'rolls'],
     reason: 'The pod template has the logins. Under another name, the application does not find its data.',
   },
@@ -188,7 +158,13 @@ export const EXPECTATIONS: readonly Expectation[] = [
       'Only admission policies and a label of the StatefulSet change. Deletion protection stays until you release it.',
   },
   {
-    names: ['defaults', 'mayStartEmpty'],
+    names: ['defaults'],
+    answers: ['nothing', '-', 'nothing'],
+    reason: 'It selects nothing.',
+    isDeprecated: true,
+  },
+  {
+    names: ['mayStartEmpty'],
     answers: ['rolls', '-', 'rolls'],
     reason: 'The pods mount the bootstrap marker.',
   },
@@ -198,9 +174,10 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'The Sentinels would know one server under two names, and count it twice.',
   },
   {
-    names: ['failover'],
-    answers: ['`rejected`', 'rolls', '`rejected`'],
-    reason: 'Patroni needs another `podManagementPolicy`, which is immutable. Its image is part of the pod template.',
+    names: ['failover', 'serviceAccount', 'zones'],
+    engines: ['postgresql'],
+    answers: ['rolls', 'rolls', 'rolls'],
+    reason: "They are part of Patroni's pod template.",
   },
   {
     names: ['initialStorage'],
@@ -233,7 +210,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
   { names: ['name'], answers: ['-', '`renamed`', '-'], reason: 'Another name is a new StatefulSet with empty PVCs.' },
   {
     names: ['podManagementPolicy'],
-    engines: ['postgresql', 'zookeeper'],
+    engines: ['zookeeper'],
     answers: ['-', '`rejected`', '-'],
     reason: 'The field is immutable.',
   },
@@ -285,13 +262,13 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'Only the first three servers vote, and each reloads the list of replicas.',
   },
   {
-    names: ['initialData', 'restore'],
+    names: ['initialData'],
     engines: ['etcd'],
     answers: ['rolls', 'live', 'rolls'],
     reason: 'An init container receives the backup.',
   },
   {
-    names: ['initialData', 'restore'],
+    names: ['initialData'],
     engines: ['zookeeper'],
     answers: ['live', 'live', 'live'],
     reason: 'It matters only to a server that starts without data.',
@@ -331,18 +308,6 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: 'Only the backups use it.',
   },
   { names: ['shellImage'], answers: ['rolls', 'rolls', 'rolls'], reason: 'An init container of the servers uses it.' },
-  {
-    names: ['standalone'],
-    engines: ['postgresql'],
-    answers: ['rolls', '-', 'rolls'],
-    reason: 'The pod gets another start script.',
-  },
-  {
-    names: ['standalone'],
-    engines: ['valkey'],
-    answers: ['`rejected`', '-', '`rejected`'],
-    reason: 'The two modes differ in `podManagementPolicy`, which is immutable.',
-  },
   {
     names: ['startupTimeout'],
     engines: ['cassandra', 'elasticsearch', 'opensearch', 'kafka', 'rabbitmq'],
@@ -407,50 +372,13 @@ export const EXPECTATIONS: readonly Expectation[] = [
       'The pods get an init container and a ServiceAccount. A removal prunes that account, but the pods keep its name.',
   },
   { names: ['zones'], answers: ['-', '-', '-'], reason: 'The sample does not place copies by zone.' },
-  {
-    names: ['cdk8s-stateful@1.0.0', 'cdk8s-stateful@1.1.0', 'cdk8s-stateful@1.2.0'],
-    answers: ['-', 'rolls', '-'],
-    reason: 'An update of the library from this release changes the scripts of the pods.',
-  },
-  {
-    names: ['cdk8s-stateful@1.3.0'],
-    engines: ['kafka', 'mariadb', 'mongodb', 'mysql', 'rabbitmq', 'valkey'],
-    answers: ['-', 'rolls', '-'],
-    reason: 'The scripts that grant privileges change.',
-  },
-  {
-    names: ['cdk8s-stateful@1.3.0'],
-    engines: ['cassandra', 'clickhouse', 'etcd', 'nats', 'postgresql', 'zookeeper'],
-    answers: ['-', 'rolls', '-'],
-    reason: 'Probes, timeouts or the sizes of the heap change.',
-  },
-  {
-    names: ['cdk8s-stateful@1.3.0'],
-    answers: ['-', 'live', '-'],
-    reason: 'The pods of the sample stay the same. With declared databases, the servers may restart.',
-  },
-  {
-    names: ['cdk8s-stateful@1.4.0'],
-    engines: ['clickhouse', 'elasticsearch', 'etcd', 'opensearch'],
-    answers: ['-', 'live', '-'],
-    reason: 'The pods of the sample stay the same. With `Defaults.V1_4` or declared databases, they may restart.',
-  },
-  {
-    names: ['cdk8s-stateful@1.4.0'],
-    answers: ['-', 'rolls', '-'],
-    reason: 'The checksum of the scripts no longer covers their messages.',
-  },
 ];
 
 /** An expectation for this engine wins over an expectation for all engines. */
-export function expectationIn(list: readonly Expectation[], engine: Descriptor, name: string): Expectation | undefined {
-  const candidates = list.filter(({ names }) => names.includes(name));
-  const specific = candidates.find(({ engines }) => engines?.includes(engine.name));
-  return specific ?? candidates.find(({ engines }) => engines === undefined);
-}
-
 export function findExpectation(engine: Descriptor, name: string): Expectation {
-  const found = expectationIn(EXPECTATIONS, engine, name);
+  const candidates = EXPECTATIONS.filter(({ names }) => names.includes(name));
+  const specific = candidates.find(({ engines }) => engines?.includes(engine.name));
+  const found = specific ?? candidates.find(({ engines }) => engines === undefined);
   if (found === undefined) throw new Error(`expected.ts does not say what ${name} does to ${engine.title}`);
   return found;
 }

@@ -3,10 +3,10 @@ import { merge, mergeRows, testEdits } from './merges';
 import { UpdateStrategy } from '../../src';
 import { MYSQL } from '../engines/mysql/target';
 import { POSTGRESQL } from '../engines/postgresql/target';
-import { FIXED_PRIMARY, ONE_SERVER, TWO_SERVERS, UPGRADABLE } from '../engines/postgresql/variants';
+import { ONE_SERVER, TWO_SERVERS, UPGRADABLE } from '../engines/postgresql/variants';
 import { VALKEY } from '../engines/valkey/target';
 import { combine } from '../fixture/example';
-import { addClient, earlierDefaults, ENCRYPTED } from '../fixture/program';
+import { addClient, ownSecrets, ENCRYPTED } from '../fixture/program';
 import { readSecret } from '../fixture/secrets';
 
 const WATCHED = combine(UPGRADABLE, TWO_SERVERS, ENCRYPTED, { props: { metrics: true } });
@@ -19,25 +19,15 @@ testEdits('PostgreSQL with metrics', { ...POSTGRESQL, server: 'PostgreSQL 17.10'
   await merge(database, { options: { version: '17.12-trixie' } }, 'rolls', 'version changed');
 });
 
-testEdits('PostgreSQL without failover', POSTGRESQL, combine(FIXED_PRIMARY, TWO_SERVERS), async (database) => {
+testEdits('PostgreSQL gets other certificates and ServiceAccounts', POSTGRESQL, TWO_SERVERS, async (database) => {
   await mergeRows(database, 'tlsSecretName');
   await database.cluster.type('for name in a b; do kubectl create serviceaccount $name; done');
   await mergeRows(database, 'serviceAccount');
 });
 
-testEdits('PostgreSQL as one server', POSTGRESQL, combine(FIXED_PRIMARY, ONE_SERVER), (database) =>
-  mergeRows(database, 'standalone'),
-);
-
-const EARLIER = combine(earlierDefaults(POSTGRESQL), ONE_SERVER);
-
-testEdits('PostgreSQL with earlier defaults', POSTGRESQL, EARLIER, async (database) => {
-  for (const row of ['mayStartEmpty', 'defaults']) await mergeRows(database, row);
+testEdits('PostgreSQL as one server', POSTGRESQL, ONE_SERVER, async (database) => {
+  for (const row of ['mayStartEmpty', 'standalone']) await mergeRows(database, row);
 });
-
-testEdits('PostgreSQL gets a restore', POSTGRESQL, { ...ONE_SERVER, heldJob: 'restore' }, (database) =>
-  mergeRows(database, 'restore'),
-);
 
 const ON_DELETE = { props: { replicas: 1, updateStrategy: UpdateStrategy.onDelete() } };
 
@@ -60,7 +50,7 @@ testEdits('Valkey with certificates', VALKEY, ENCRYPTED, async (database) => {
 });
 
 /** Servers without passwords have no `connect`. Their user `default` accepts any password. */
-const AS_DEFAULT_USER = combine(earlierDefaults(VALKEY), {
+const AS_DEFAULT_USER = combine(ownSecrets(VALKEY), {
   props: { replicas: 2 },
   options: { sentinel: false, databases: undefined },
   declare: (_, chart) => {

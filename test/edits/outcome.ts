@@ -1,11 +1,9 @@
 /** The answer of synthesis and `plan` to one edit, in the words of the page. */
-import { Chart, Size, Testing, Yaml } from 'cdk8s';
-import { LIBRARY_ROWS, PROPERTIES, Row, rowOf } from './rows';
+import { Chart, Size, Testing } from 'cdk8s';
+import { ADD_DATABASE, OPTIONS, PROPERTIES, Row, rowOf } from './rows';
 import { StatefulDatabase } from '../../src';
-import { Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
-import { samplesOf } from '../engines/shared/releases';
+import { declare, Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
 import { planOf } from '../plan/manifests';
-import { frozenObjects } from '../released/frozen';
 import { withoutProperties } from '../constructs/support';
 import { objectsIn } from '../../src/input/units/yaml-objects';
 
@@ -23,8 +21,8 @@ function manifests({ engine: descriptor, name, row, isOption }: Edited, value: u
     const engine = engineOf(descriptor, { ...row.options, ...(isOption && value !== undefined && { [name]: value }) });
     const given = typeof value === 'function' ? value(engine) : value;
     const filled = typeof given === 'string' ? given.replace('IMAGE', engine.image) : given;
-    const own = value === undefined ? {} : { ...row.along, ...(!isOption && { [name]: filled }) };
-    new StatefulDatabase(chart, 'db', {
+    const own = value === undefined ? {} : { ...row.along, ...(name in PROPERTIES && { [name]: filled }) };
+    const servers = new StatefulDatabase(chart, 'db', {
       engine,
       replicas: 3,
       storage: Size.gibibytes(10),
@@ -32,6 +30,7 @@ function manifests({ engine: descriptor, name, row, isOption }: Edited, value: u
       ...row.props,
       ...own,
     });
+    if (name === ADD_DATABASE) for (const each of filled ?? []) declare(descriptor, servers, each);
     return Testing.synth(chart)
       .map((each) => JSON.stringify(each))
       .join('\n---\n');
@@ -54,12 +53,8 @@ export function outcome(old: string | undefined, written: string | undefined): s
 }
 
 /** The old and the new manifests when the property is added, changed and removed. */
-export function versionsOf(
-  engine: Descriptor,
-  name: string,
-  row = rowOf(engine, name),
-): [string | undefined, string | undefined][] {
-  const edited = { engine, name, isOption: !(name in PROPERTIES), row };
+export function versionsOf(engine: Descriptor, name: string): [string | undefined, string | undefined][] {
+  const edited = { engine, name, isOption: name in OPTIONS[engine.name]![1], row: rowOf(engine, name) };
   const { values, isRequired } = edited.row;
   const [without, first, second] = [
     isRequired ? undefined : manifests(edited, undefined),
@@ -73,9 +68,6 @@ export function versionsOf(
 }
 
 /** The answers of `plan` in one row. */
-export function planRow(engine: Descriptor, name: string, row?: Row): string[] {
-  const release = LIBRARY_ROWS.get(name);
-  if (release === undefined) return versionsOf(engine, name, row).map(([before, after]) => outcome(before, after));
-  const [sample] = samplesOf(engine, release);
-  return ['-', outcome(Yaml.stringify(...frozenObjects(sample.file)), sample.synthesize()), '-'];
+export function planRow(engine: Descriptor, name: string): string[] {
+  return versionsOf(engine, name).map(([before, after]) => outcome(before, after));
 }

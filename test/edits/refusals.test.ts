@@ -24,7 +24,7 @@ const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
     { replicas: 5 },
   ],
   ['postgresql-other-release', { engine: postgresql() }, { engine: postgresql({ version: '18' }) }],
-  ['primary-without-patroni', { engine: postgresql() }, { engine: postgresql({ failover: {} }) }],
+  ['primary-without-patroni', { engine: postgresql({ standalone: true }), replicas: 1 }, { engine: postgresql() }],
 ];
 
 /** The other refusals, by their cause. No two versions of the manifests show it. */

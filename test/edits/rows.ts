@@ -3,6 +3,7 @@ import { Cron, Duration, Size, Testing } from 'cdk8s';
 import {
   AntiAffinity,
   Backups,
+  Bucket,
   Claim,
   ClaimRetention,
   Credentials,
@@ -18,7 +19,7 @@ import {
   Zones,
 } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
-import type { Descriptor } from '../engines/shared/descriptor';
+import { type Descriptor, hasDatabasesOption, hasLogins } from '../engines/shared/descriptor';
 import { backupClaim } from '../engines/shared/synthesized';
 
 export interface Row {
@@ -37,6 +38,7 @@ const gibibytes = Size.gibibytes;
 const memory = (size: number) => ({ memory: { request: gibibytes(size), limit: gibibytes(size) } });
 const account = (name: string) => kplus.ServiceAccount.fromServiceAccountName(Testing.chart(), name, name);
 const spread = (whenUnsatisfiable: WhenUnsatisfiable) => [{ topology: kplus.Topology.ZONE, whenUnsatisfiable }];
+const block = (cidr: string) => [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'office', cidr)];
 const fromFile = (file: string) => InitialData.fromBackupsInClaim(backupClaim(), { file });
 const keys = (prefix: string) =>
   Object.fromEntries(['tls.crt', 'tls.key', 'ca.crt'].map((file) => [file, prefix + file]));
@@ -47,8 +49,8 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   // Without the property, there are three: so servers are added, and removed.
   replicas: { values: [5] },
   storage: { values: [gibibytes(10), gibibytes(20)], isRequired: true },
-  defaults: { values: [Defaults.V1_3] },
-  mayStartEmpty: { values: [false] },
+  defaults: { values: [Defaults.V1_7] },
+  mayStartEmpty: { values: [true] },
   initialStorage: { values: [gibibytes(10), gibibytes(5)], along: { storage: gibibytes(20) } },
   maxStorage: { values: [gibibytes(100), gibibytes(200)] },
   storageClassName: { values: ['fast', 'slow'] },
@@ -72,33 +74,25 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
     isRequired: true,
     props: { credentials: undefined },
   },
-  credentials: Credentials.fromSecretName(
-    { values: ['passwords', 'other'], isRequired: true },
-    { values: [{ password: 'a' }, { password: 'b' }] },
-  ),
   accounts: {
     values: [{ image: 'a/curl:1' }, { image: 'b/curl:1' }],
     props: { credentials: Credentials.generated() },
   },
   tlsSecretName: { values: ['certificate', 'other'], props: { tlsSecretName: undefined } },
   tlsSecretKeys: { values: [keys('a-'), keys('b-')], props: { tlsSecretName: 'certificate' } },
-  clients: { values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'office', '10.0.0.0/8')]] },
+  clients: { values: [block('10.1.0.0/16'), block('10.2.0.0/16')] },
   defaultDeny: { values: [true] },
   clientServices: { values: [{ annotations: { a: '1' } }, { type: kplus.ServiceType.LOAD_BALANCER }] },
   clientServicesByName: {
     values: [(engine: DatabaseEngine) => ({ [engine.clientServices({} as any)[0].name]: { annotations: { a: '1' } } })],
   },
-  guards: { values: [{ order: true, deletionProtection: true }] },
+  guards: { values: [{ order: true, deletionProtection: true, installedPolicies: true }] },
   evictableJobs: { values: [true], props: { backups: Backups.toClaim(backupClaim()) } },
   metrics: { values: [true] },
   metricsClients: {
-    values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'prometheus', '10.0.0.0/8')]],
+    values: [[], block('10.0.0.0/8')],
     props: { metrics: true, clients: [] },
   },
-  backup: {
-    values: [Cron.daily(), Cron.weekly()].map((schedule) => ({ schedule, claim: backupClaim() })) as [unknown, unknown],
-  },
-  restore: { values: ['a.gz', 'b.gz'].map((file) => ({ file, claim: backupClaim() })) as [unknown, unknown] },
   backups: { values: [Backups.toClaim(backupClaim()), Backups.toClaim(backupClaim(), { schedule: Cron.weekly() })] },
   initialData: { values: [fromFile('a.gz'), fromFile('b.gz')] },
   probeTimeout: { values: [Duration.seconds(41), Duration.seconds(42)] },
@@ -131,7 +125,7 @@ const setting = (name: string, from: string, to: string): Row => ({ values: [{ [
 const version = (from: string, to: string): Row => ({ values: [from, to], isRequired: true });
 const shop = { name: 'shop', credentialsSecretName: 'shop' };
 /** The change is another name. */
-const databases: Row = { values: [[shop], [{ ...shop, name: 'store' }]], props: { accounts: {} } };
+const databases: Row = { values: [[shop], [{ ...shop, name: 'store' }]] };
 const exporterImage = image('exporter', { props: { metrics: true } });
 const backedUp = { props: { backups: Backups.toClaim(backupClaim()) } };
 const search = {
@@ -151,12 +145,10 @@ export const OPTIONS: {
     {
       version: version('17.9-trixie', '17.10-trixie'),
       upgradeFrom: { values: [{ version: '16' }] },
-      databases,
       superuserAccess: { values: [false, true] },
       failover: { values: [{ image: 'a/patroni:17' }, { image: 'b/patroni:17' }] },
       standalone: { values: [true], props: { replicas: 1 } },
-      archive: { values: [backupClaim()] },
-      parameters: { ...setting('work_mem', '5MB', '6MB'), options: { failover: {} } },
+      parameters: setting('work_mem', '5MB', '6MB'),
       exporterImage,
     },
   ],
@@ -165,7 +157,6 @@ export const OPTIONS: {
     {
       version: version('8.4.5', '8.4.6'),
       asynchronous: { values: [true] },
-      databases,
       configuration: setting('max_connections', '200', '300'),
       proxyImage: image('haproxy'),
       exporterImage,
@@ -176,7 +167,6 @@ export const OPTIONS: {
     {
       version: version('11.8.2', '11.8.3'),
       asynchronous: { values: [true] },
-      databases,
       configuration: setting('max_connections', '200', '300'),
       exporterImage,
     },
@@ -185,7 +175,6 @@ export const OPTIONS: {
     'MongodbOptions',
     {
       version: version('8.0.10', '8.0.11'),
-      databases,
       configuration: setting('storage.oplogMinRetentionHours', '1', '2'),
       exporterImage,
     },
@@ -194,7 +183,6 @@ export const OPTIONS: {
     'ValkeyOptions',
     {
       version: version('9.0', '9.1'),
-      databases,
       configuration: setting('maxmemory-policy', 'allkeys-lru', 'allkeys-lfu'),
       configurationLines: { values: [['timeout 1'], ['timeout 2']] },
       cacheMemory: { values: [gibibytes(1), gibibytes(2)], options: { standalone: true }, props: { replicas: 1 } },
@@ -203,7 +191,7 @@ export const OPTIONS: {
       primaryName: { values: ['a', 'b'] },
       domain: { values: ['a.svc', 'b.svc'] },
       authentication: { values: [false], options: { sentinel: false }, along: { credentials: undefined } },
-      proxyImage: { ...image('haproxy'), props: {} },
+      proxyImage: image('haproxy'),
       exporterImage,
     },
   ],
@@ -221,7 +209,6 @@ export const OPTIONS: {
     'KafkaOptions',
     {
       version: version('4.3.0', '4.3.1'),
-      databases,
       configuration: setting('log.retention.hours', '1', '2'),
       exporterImage,
     },
@@ -230,7 +217,6 @@ export const OPTIONS: {
     'NatsOptions',
     {
       version: version('2.14.1', '2.14.2'),
-      databases,
       configuration: setting('max_payload', '2MB', '4MB'),
       exporterImage,
       shellImage: image('busybox'),
@@ -241,7 +227,6 @@ export const OPTIONS: {
     'RabbitmqOptions',
     {
       version: version('4.3.0', '4.3.1'),
-      databases,
       configuration: setting('consumer_timeout', '100000', '200000'),
       backupImage: image('curl', backedUp),
     },
@@ -273,17 +258,27 @@ export const OPTIONS: {
   opensearch: ['SearchOptions', { version: version('3.3.0', '3.4.0'), ...search }],
 };
 
-/** The row of a property, or of an option of the engine. */
-export const rowOf = (engine: Descriptor, name: string): Row =>
-  PROPERTIES[name as keyof typeof PROPERTIES] ?? OPTIONS[engine.name]![1][name];
+/** The one row of a method. Its values are those of the option `databases`. */
+export const ADD_DATABASE = 'addDatabase';
 
-/** The rows for an update of this library, each with the release that it starts from. */
-export const LIBRARY_ROWS = new Map(
-  ['1.0.0', '1.1.0', '1.2.0', '1.3.0', '1.4.0'].map((release) => [`cdk8s-stateful@${release}`, release]),
-);
+const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store' });
 
-export const rowNames = ({ name }: Descriptor): string[] => [
+/** The samples that differ for PostgreSQL, whose servers back up to a bucket by themselves. */
+const OF_POSTGRESQL: { readonly [name: string]: Row } = {
+  backups: { values: [Backups.toBucket(bucket), Backups.toBucket(bucket, { schedule: Cron.weekly() })] },
+  initialData: { values: [InitialData.fromBackups(bucket), InitialData.fromBackups(bucket, { name: 'other' })] },
+  zones: { values: [Zones.fromNode(), Zones.fromNode({ image: 'a/curl:1' })] },
+};
+
+/** The row of a property, of an option of the engine, or of `addDatabase`. */
+export function rowOf(engine: Descriptor, name: string): Row {
+  if (name === ADD_DATABASE) return databases;
+  const own = engine.name === 'postgresql' ? OF_POSTGRESQL[name] : undefined;
+  return own ?? PROPERTIES[name as keyof typeof PROPERTIES] ?? OPTIONS[engine.name]![1][name];
+}
+
+export const rowNames = (engine: Descriptor): string[] => [
   ...Object.keys(PROPERTIES),
-  ...Object.keys(OPTIONS[name]![1]),
-  ...LIBRARY_ROWS.keys(),
+  ...Object.keys(OPTIONS[engine.name]![1]),
+  ...(hasLogins(engine) && !hasDatabasesOption(engine) ? [ADD_DATABASE] : []),
 ];

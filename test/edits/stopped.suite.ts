@@ -1,5 +1,5 @@
 /** Goal: an edit that `plan` stops does the harm that it names, a revert loses nothing, and the remedy works. */
-import { merge, mergeAndRevert, mergeRows, testEdits } from './merges';
+import { merge, mergeAndRevert, testEdits } from './merges';
 import { Credentials } from '../../src';
 import { MARIADB } from '../engines/mariadb/target';
 import { MONGODB } from '../engines/mongodb/target';
@@ -10,30 +10,29 @@ import { valkeyShell } from '../engines/valkey/sentinel';
 import { VALKEY } from '../engines/valkey/target';
 import { combine, Edit } from '../fixture/example';
 import { Fixture, Target } from '../fixture/fixture';
-import { earlierDefaults } from '../fixture/program';
+import { ownSecrets } from '../fixture/program';
 import { secretsOf } from '../fixture/secrets';
 
 const ACCOUNTS = '`accounts`';
-const WITH_ACCOUNTS = { props: { accounts: {} } };
-/** The example has neither `credentialsSecretName` nor `databases`. */
-const EARLIER = combine(earlierDefaults(POSTGRESQL), TWO_SERVERS);
+const OWN_SECRETS = combine(ownSecrets(POSTGRESQL), TWO_SERVERS);
 
 const declared = (...names: string[]): Edit => ({
   options: { databases: names.map((name) => ({ name, credentialsSecretName: 'application' })) },
 });
 const asUser = (user: number): Edit => ({ props: { securityContext: { user, group: user, fsGroup: user } } });
 
-testEdits('PostgreSQL gets other Secrets', POSTGRESQL, EARLIER, async (database) => {
+testEdits('PostgreSQL gets other Secrets', POSTGRESQL, OWN_SECRETS, async (database) => {
   const { cluster } = database;
   const { credentials } = database.secrets;
   const other = { props: { credentials: Credentials.fromSecretName('other') } };
   cluster.setSecret('other', secretsOf(POSTGRESQL, 'other').credentials);
-  await mergeAndRevert(database, other, ACCOUNTS, 'credentialsSecretName changed');
+  await mergeAndRevert(database, other, ACCOUNTS, 'credentials changed');
 
   cluster.setSecret('credentials', { ...credentials, a: credentials.password, b: credentials.password });
-  await mergeRows(database, 'credentialsSecretKeys');
+  const keyed = { props: { credentials: Credentials.fromSecretName('credentials', { password: 'a' }) } };
+  await merge(database, keyed, ACCOUNTS, 'another key of the Secret', { cells: [] });
   for (const name of ['other', 'shop-credentials']) cluster.setSecret(name, credentials);
-  await merge(database, other, ACCOUNTS, 'credentialsSecretName changed');
+  await merge(database, other, ACCOUNTS, 'credentials changed');
   const generated = { props: { credentials: Credentials.generated() } };
   await merge(database, generated, ACCOUNTS, 'credentials changed');
 });
@@ -69,12 +68,12 @@ testOtherUser(POSTGRESQL, '/var/lib/postgresql/data', 'postgres');
 testOtherUser(MARIADB, '/var/lib/mysql', 'mysql');
 testOtherUser(MONGODB, '/data/db');
 
-testEdits('PostgreSQL gets other names and logins', POSTGRESQL, combine(EARLIER, WITH_ACCOUNTS), async (database) => {
+testEdits('PostgreSQL gets other names and logins', POSTGRESQL, OWN_SECRETS, async (database) => {
   const hasTables = (name: string) => `psql -At -d ${name} -c 'SELECT count(*) > 0 FROM pg_stat_user_tables'`;
   await mergeAndRevert(database, { props: { name: 'other' } }, '`renamed`', 'name changed', async () => {
     expect(await database.ask('other-0', hasTables('shop'))).toBe('f');
   });
-  await mergeAndRevert(database, declared('store'), ACCOUNTS, 'databases changed', async () => {
+  await mergeAndRevert(database, declared('store'), ACCOUNTS, 'addDatabase changed', async () => {
     expect(await database.ask(0, `${hasTables('store')} && ${hasTables('shop')}`)).toBe('f\nt');
   });
 
@@ -82,30 +81,29 @@ testEdits('PostgreSQL gets other names and logins', POSTGRESQL, combine(EARLIER,
   const isAdmitted = () => database.ask(1, login);
   const isRefused = () => database.ask(1, `${login} | grep pg_hba.conf`);
   const undeclared = (superuserAccess?: boolean): Edit => ({ options: { databases: [], superuserAccess } });
-  await merge(database, undeclared(), 'live', 'databases removed').then(isAdmitted);
-  await mergeAndRevert(database, {}, ACCOUNTS, 'databases added', isRefused).then(isAdmitted);
+  await merge(database, undeclared(), 'live', 'addDatabase removed').then(isAdmitted);
+
   await mergeAndRevert(database, undeclared(false), ACCOUNTS, 'superuserAccess added', isRefused);
   for (const [column, value] of Object.entries({ changed: true, removed: undefined })) {
     await database.deploy(undeclared(false)).then(isRefused);
     await merge(database, undeclared(value), 'live', `superuserAccess ${column}`).then(isAdmitted);
   }
-  const open = { options: { superuserAccess: true } };
-  await merge(database, open, 'live', 'databases added, with superuserAccess', { cells: [] }).then(isAdmitted);
+  await merge(database, {}, 'live', 'addDatabase added').then(isAdmitted);
 });
 
 // `shop` is the database of the clients.
-testEdits('Valkey gets other databases', VALKEY, combine(earlierDefaults(VALKEY), WITH_ACCOUNTS), async (database) => {
+testEdits('Valkey gets other databases', VALKEY, ownSecrets(VALKEY), async (database) => {
   const { password } = database.secrets.application;
   const as = (user: string, command: string) =>
     `REDISCLI_AUTH=${password} valkey-cli --raw -e --user ${user} ${command} 2>&1`;
-  await merge(database, declared('shop', 'stock'), 'live', 'databases added');
+  await merge(database, declared('shop', 'stock'), 'live', 'addDatabase added');
   await database.ask(0, as('stock', 'set stock:key 1'));
-  await mergeAndRevert(database, declared('shop', 'store'), ACCOUNTS, 'databases changed', async () => {
+  await mergeAndRevert(database, declared('shop', 'store'), ACCOUNTS, 'addDatabase changed', async () => {
     expect(await database.ask(0, as('store', 'exists store:key'))).toBe('0');
     await database.ask(0, `${as('store', 'get stock:key')} | grep NOPERM`);
   });
   expect(await database.ask(0, as('stock', 'get stock:key'))).toBe('1');
-  await merge(database, {}, 'live', 'databases removed');
+  await merge(database, {}, 'live', 'addDatabase removed');
 });
 
 testEdits('MongoDB loses its own user', MONGODB, asUser(2000), async (database) => {

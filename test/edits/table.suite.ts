@@ -16,9 +16,9 @@ import { combine } from '../fixture/example';
 import { Fixture } from '../fixture/fixture';
 import { ENCRYPTED } from '../fixture/program';
 
-/** Other suites have these rows. */
+/** Other suites have these rows, or they need more than this database has. */
 const LEFT_OUT =
-  /^(replicas|clientServicesByName|databases|defaults|mayStartEmpty|upgradeFrom|restore|isFormed|\w+Image)$/;
+  /^(replicas|clientServicesByName|databases|mayStartEmpty|upgradeFrom|backups|initialData|zones|failover|serviceAccount|persistentVolumeClaimRetentionPolicy|isFormed|\w+Image)$/;
 
 /** The rows with this answer that need no other properties. Those that all engines share run with PostgreSQL. */
 function plainRows(descriptor: Descriptor, answer: string): string[] {

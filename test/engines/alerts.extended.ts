@@ -6,18 +6,12 @@ import { ALERT_SESSION } from '../../src/constructs/engines/postgresql/continuou
 import { SECTIONS } from '../../src/constructs/monitoring/runbook';
 import { Backups, Bucket, Credentials, type DatabaseEngine, Engine, InitialData, StatefulDatabase } from '../../src';
 
-const backup = {
-  schedule: Cron.daily(),
-  claim: backupClaim(),
-  objectStore: { path: 'bucket', secretName: 'store' },
-  verify: { schedule: Cron.weekly() },
-};
+const claim = backupClaim();
 const existing = { credentials: Credentials.fromSecretName('passwords') };
 const DATABASES = {
   orders: {
-    engine: Engine.postgresql({ version: '17', archive: backupClaim() }),
-    credentials: Credentials.generated(),
-    backup,
+    engine: Engine.postgresql({ version: '17' }),
+    backups: Backups.toClaim(claim, { verify: { schedule: Cron.weekly() } }),
   },
   rows: {
     engine: Engine.cassandra({ version: '5.0' }),
@@ -94,10 +88,10 @@ const FAULTS: [title: string, changes: Series, firing: string[]][] = [
   ['a volume that is 80% full', { [FREE]: 20 }, ['DatabaseVolumeFills']],
   [
     'a backup claim that was full when it was last mounted',
-    usage(backup.claim.name, '20x240', '100x240'),
+    usage(claim.name, '20x240', '100x240'),
     ['DatabaseVolumeFills'],
   ],
-  ['a backup claim with room', usage(backup.claim.name, '50x240', '100x240'), []],
+  ['a backup claim with room', usage(claim.name, '50x240', '100x240'), []],
   [
     'a full archive',
     {
@@ -126,7 +120,7 @@ const FAULTS: [title: string, changes: Series, firing: string[]][] = [
     ['DatabaseBackupMissing'],
   ],
   ['a failed verification', failed('orders-verify'), ['DatabaseBackupNotVerified']],
-  ['no upload of the archive', failed('orders-archive'), ['DatabaseArchiveNotUploaded']],
+
   [
     'a failed restore',
     { 'kube_job_failed{namespace="shop", job_name="rows-restore-0a1b2c3d", condition="true"}': 1 },

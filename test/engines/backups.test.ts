@@ -4,7 +4,6 @@ import {
   Backups,
   Credentials,
   DatabaseEngine,
-  Defaults,
   Engine,
   InitialData,
   StatefulDatabase,
@@ -49,22 +48,14 @@ test.each<[string, DatabaseEngine, Partial<StatefulDatabaseProps>, number[], num
 
 describe('the options of backups and restores', () => {
   const claim = backupClaim();
-  const backup = backedUp().backup!;
-  const objectStore = { path: 'bucket', secretName: 'store' };
+
   const verify = { schedule: Cron.weekly() };
   const postgresql = (props: Partial<StatefulDatabaseProps>) =>
-    synthesize(Engine.postgresql({ version: '17', archive: claim }), { ...SECRETS, ...props });
+    synthesize(Engine.postgresql({ version: '17' }), { ...SECRETS, ...props });
   const cronJobs = (objects: any[]) => objects.filter(({ kind }) => kind === 'CronJob');
 
-  test('only new defaults add a pod for the archive', () => {
-    const names = (defaults?: Defaults) =>
-      cronJobs(postgresql({ defaults, backup: { ...backup, objectStore } })).map(({ metadata }) => metadata.name);
-    expect(names()).toEqual(['db-backup']);
-    expect(names(Defaults.V1_3)).toEqual(['db-backup', 'db-archive']);
-  });
-
   test('a verification has a deadline, and neither a password nor a way to the servers', () => {
-    const objects = postgresql({ backup: { ...backup, verify }, clients: [] });
+    const objects = postgresql({ backups: Backups.toClaim(claim, { verify }), clients: [] });
     const { spec } = cronJobs(objects)[1].spec.jobTemplate;
     expect(spec.activeDeadlineSeconds).toBe(82_800);
     expect(JSON.stringify(spec)).not.toContain('secretKeyRef');
@@ -75,25 +66,24 @@ describe('the options of backups and restores', () => {
     const objects = postgresql({
       initialData: InitialData.fromBackupsInClaim(claim, { resources: { memory: { limit: Size.mebibytes(700) } } }),
     });
-    expect(specOf(objects, 'Job').template.spec.containers[0].resources).toEqual({ limits: { memory: '700Mi' } });
+    expect(specOf(objects, 'Job').template.spec.containers[0].resources).toEqual({
+      limits: { memory: '700Mi' },
+      requests: { cpu: '100m' },
+    });
   });
 
   const engine = Engine.cassandra({ version: '5.0' });
   test.each<[string, Partial<StatefulDatabaseProps>]>([
-    ['backup.timeout is 0', { backup: { ...backup, timeout: Duration.seconds(0) } }],
-    ['cannot verify its backups', { engine, backup: { ...backup, verify } }],
-    ['keeps no archive', { engine, restore: { claim, objectStore, pointInTime: 'latest' } }],
-    ['and no objectStore', { restore: { claim, pointInTime: 'latest' } }],
-    ['and a file', { restore: { claim, objectStore, pointInTime: 'latest', file: 'a' } }],
+    ['the timeout of backups is 0', { backups: Backups.toClaim(claim, { timeout: Duration.seconds(0) }) }],
+    ['cannot verify its backups', { engine, backups: Backups.toClaim(claim, { verify }) }],
     [
-      'a file and fromNamespace',
+      'a file and a namespace',
       { initialData: InitialData.fromBackupsInClaim(claim, { file: 'a', namespace: 'production' }) },
     ],
     [
-      'no namespace can have that name',
+      "the namespace in initialData is 'production/orders'",
       { initialData: InitialData.fromBackupsInClaim(claim, { namespace: 'production/orders' }) },
     ],
-    ['needs a time in UTC', { restore: { claim, objectStore, pointInTime: '2026-01-02 03:04:05' } }],
   ])('are refused: %s', (message, props) => {
     expect(() => postgresql(props)).toThrow(message);
   });

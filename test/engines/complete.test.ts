@@ -1,11 +1,10 @@
 /** Goal: a new engine or feature cannot leave out a file that src/README.md names for it. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ENGINES } from '.';
 import { engineOf } from './shared/descriptor';
-import { Defaults, Engine } from '../../src';
+import { Engine } from '../../src';
 import { BuiltInEngine } from '../../src/constructs/toolkit/base/built-in-engine';
-import { type Feature, FEATURES, VERSIONS } from '../../src/defaults/features';
 import { engineOf as factsOf } from '../../src/images';
 
 const ROOT = join(__dirname, '../..');
@@ -35,17 +34,3 @@ test.each(ENGINES.filter(({ name }) => name !== 'clickhouse'))(
     expect(lists.filter((file) => !read(`test/${file}`).includes(name))).toEqual([]);
   },
 );
-
-test('the table of features has the versions of Defaults, and names only engines that exist', () => {
-  expect(VERSIONS).toEqual(Object.values(Defaults));
-  const lines = Object.values<Feature>(FEATURES).flatMap(({ plan }) => plan);
-  expect(NAMES).toEqual(expect.arrayContaining(lines.flatMap(([, engines = []]) => engines)));
-});
-
-test('the constructs ask for each feature, and the manual describes it', () => {
-  const files = readdirSync(join(ROOT, 'src/constructs'), { recursive: true, encoding: 'utf8' });
-  const code = files.flatMap((file) => (file.endsWith('.ts') ? read(`src/constructs/${file}`) : [])).join('');
-  const described = Object.entries<Feature>(FEATURES).flatMap(([name, { manual }]) => (manual.length > 0 ? name : []));
-  expect(described).toEqual(Object.keys(FEATURES));
-  expect(new Set(code.match(/(?<=isOn\([\w.]+, ')\w+/g))).toEqual(new Set(described));
-});

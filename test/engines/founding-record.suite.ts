@@ -21,7 +21,7 @@ import { zookeeperImage } from './zookeeper/images';
 import { Credentials, Engine, InitialData } from '../../src';
 import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
-import { advisedCommands, applyWithJobs, followDiagnosis } from '../refusals/advice';
+import { applyWithJobs, followDiagnosis } from '../refusals/advice';
 
 const KEYS = ['password', 'replication-password', 'system-password', 'keyfile', 'erlang-cookie'];
 const secrets = { passwords: Object.fromEntries(KEYS.map((key) => [key, 'LongEnough123'])) };
@@ -59,12 +59,12 @@ test.each<[string, number, object, (name: string) => Image]>([
 ])('%s with %d servers and %j starts empty only on purpose', async (name, replicas, options, imageOf) => {
   const descriptor = ENGINES.find((each) => each.name === name)!;
   const hasPasswords = descriptor.needsSecret !== false && !descriptor.needsTls;
-  const credentialsSecretName = hasPasswords ? 'passwords' : undefined;
+
   const objects = synthesized({
     ...COMMON,
     engine: engineOf(descriptor, options),
     replicas,
-    credentials: Credentials.fromSecretName(credentialsSecretName),
+    credentials: hasPasswords ? Credentials.fromSecretName('passwords') : undefined,
   });
   await withCluster({ imageOf, secrets }, async (cluster) => {
     await deployRecorded(cluster, objects);
@@ -135,31 +135,5 @@ test('an existing database is recorded, is restored after each loss, and its rec
 
     cluster.prune(restoring, []);
     await cluster.type('kubectl wait --for=delete configmap/db-record --timeout=15m');
-  });
-});
-
-test('with a WAL archive, the first advice also recovers the writes since the last backup', async () => {
-  const engine = Engine.postgresql({ version: '17', archive: backupClaim() });
-  const objects = synthesized({
-    ...COMMON,
-    engine,
-    replicas: 1,
-    credentials: Credentials.fromSecretName('passwords'),
-    ...backedUp(),
-  });
-  await withCluster({ imageOf: postgresqlImage, secrets }, async (cluster) => {
-    const sql = (query: string) => ask(cluster, 'db-0', `psql -XAt -U postgres -c '${query}'`);
-    await deployRecorded(cluster, objects);
-    expect(await runTask(cluster, objects, 'backup')).toMatch(/^0: /);
-    await sql('CREATE TABLE orders AS SELECT 42');
-    await loseAllVolumes(cluster, objects);
-
-    const hasRefusal = async () => (await advisedCommands(cluster)).some((each) => each.includes('start-empty'));
-    await cluster.until('diagnose has read the refusal', hasRefusal);
-    const [first] = await advisedCommands(cluster);
-    expect(first).toContain('recover.sh');
-    await cluster.type(first);
-    await cluster.settled('db');
-    expect(await sql('TABLE orders')).toBe('42');
   });
 });

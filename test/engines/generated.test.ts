@@ -1,7 +1,7 @@
 /** Goal: generated passwords and `connect` work with each engine that has passwords, and the others say why not. */
 import { ApiObject, Size, Testing } from 'cdk8s';
 import { ENGINES } from '.';
-import { Descriptor, engineOf, secretsOf } from './shared/descriptor';
+import { Descriptor, engineOf, secretsOf, optionsFor, declare } from './shared/descriptor';
 import { Credentials, StatefulDatabase } from '../../src';
 
 function create(descriptor: Descriptor, options = {}) {
@@ -31,10 +31,12 @@ describe.each(ENGINES.filter(({ applications }) => applications))('$name', (desc
     for (const key of new Set(['password', ...read])) expect(sources).toContain(`\tdb-credentials\t${key}\n`);
   });
 
-  test('a workload connects to an entry of databases, with the Secret that the Deployment writes', () => {
-    const { chart, servers } = create(descriptor, { databases: DATABASES });
+  test("a workload connects to a database with the user's password, by the Secret that the Deployment writes", () => {
+    const { chart, servers } = create(descriptor, optionsFor(descriptor, ...DATABASES));
     const spec = { containers: [{ name: 'api', image: 'api' }] };
-    servers.database('stock').connect(new ApiObject(chart, 'api', { apiVersion: 'v1', kind: 'Pod', spec }));
+    declare(descriptor, servers, DATABASES[1]).connect(
+      new ApiObject(chart, 'api', { apiVersion: 'v1', kind: 'Pod', spec }),
+    );
     const objects = Testing.synth(chart);
     expect(objects.find(({ kind }) => kind === 'Pod').spec.containers[0].env).toContainEqual({
       name: descriptor.applications!.password,
@@ -56,17 +58,17 @@ test.each(['etcd', 'zookeeper'])('%s refuses generated passwords', (name) => {
   expect(() => create(engine(name))).toThrow('Leave credentials');
 });
 
-test('an engine that creates databases at its start says how to apply them while it runs', () => {
-  const { servers } = create(engine('rabbitmq'), { databases: DATABASES });
-  expect(() => servers.addDatabase('more')).toThrow('First write defaults: Defaults.V1_7, and replace each entry');
+test('an engine that creates databases at its start says where to declare them', () => {
+  const { servers } = create(engine('cassandra'), { databases: DATABASES });
+  expect(() => servers.addDatabase('more')).toThrow("Write them in the engine's option databases");
   expect(() => servers.database('shop').addReader('reports')).toThrow(
-    'do not apply databases and roles while they run',
+    'cannot apply databases and roles to running servers',
   );
   expect(() => servers.database('more')).toThrow('Write one of shop, stock');
 });
 
 test('two databases of one role each give their own name to a workload', () => {
-  const { chart, servers } = create(engine('rabbitmq'), {
+  const { chart, servers } = create(engine('cassandra'), {
     databases: DATABASES.map(({ name }) => ({ name, user: 'both', credentialsSecretName: 'both' })),
   });
   for (const { name } of DATABASES) {
@@ -78,6 +80,6 @@ test('two databases of one role each give their own name to a workload', () => {
   }
   const hosts = Testing.synth(chart)
     .filter(({ kind }) => kind === 'Pod')
-    .map(({ spec }) => spec.containers[0].env.find(({ name }: any) => name === 'RABBITMQ_VHOST').value);
+    .map(({ spec }) => spec.containers[0].env.find(({ name }: any) => name === 'CASSANDRA_KEYSPACE').value);
   expect(hosts).toEqual(['shop', 'stock']);
 });

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { Size, Testing } from 'cdk8s';
 import { postgresqlImage } from './postgresql/images';
 import { ask, deploy, withCluster } from './shared/drill';
-import { backedUp, backupClaim, synthesized } from './shared/synthesized';
+import { backedUp, synthesized, fromFile } from './shared/synthesized';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { answerTo, Incident, incidentFile, INCIDENTS, WRONG } from '../diagnose/incidents';
@@ -107,8 +107,8 @@ test(
   onNodes(async (cluster) => {
     const chart = Testing.chart();
     // The claim does not exist, so the restore lasts.
-    const restore = { claim: backupClaim(), file: 'db-20260102T030000Z.sql.gz' };
-    const servers = new StatefulDatabase(chart, 'db', { ...PROPS, storage: Size.gibibytes(1), restore });
+    const initialData = fromFile('db-20260102T030000Z.sql.gz');
+    const servers = new StatefulDatabase(chart, 'db', { ...PROPS, storage: Size.gibibytes(1), initialData });
     const containers = [{ image: PROPS.engine.image, command: ['sleep', 'infinity'], securityContext: { user: 999 } }];
     const application = new kplus.Pod(chart, 'application', { metadata: { name: 'application' }, containers });
     servers.addDatabase('shop').connect(application);

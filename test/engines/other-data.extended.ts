@@ -107,13 +107,13 @@ describe.each([
     options,
   );
   const claim = Claim.existing('former');
-  const credentialsSecretName = name === 'clickhouse' ? 'passwords' : undefined;
+
   const objectsWith = (props: Partial<StatefulDatabaseProps>): any[] =>
     synthesized({
       name: 'db',
       engine,
       replicas: 1,
-      credentials: Credentials.fromSecretName(credentialsSecretName),
+      credentials: name === 'clickhouse' ? Credentials.fromSecretName('passwords') : undefined,
       ...props,
     });
   const serverOf = (objects: any[]) =>

@@ -9,7 +9,7 @@ import { ask, deploy, stop, withCluster } from './shared/drill';
 import { installed } from './shared/servers';
 import { synthesized } from './shared/synthesized';
 import { TARGETS } from './targets';
-import { Claim, Defaults, StatefulDatabaseProps } from '../../src';
+import { Claim, StatefulDatabaseProps, Credentials } from '../../src';
 import { PodManagementPolicy } from '../../src/constructs/kplus';
 import { diagnosisOfText } from '../diagnose/live';
 import { Cluster, ClusterProps } from '../nodes/cluster';
@@ -32,7 +32,8 @@ function database(engine: string, options: object, props: Partial<StatefulDataba
     engine: engineOf(descriptor, options),
     replicas: 1,
     resources: { memory: { limit: Size.mebibytes(1366) } },
-    credentialsSecretName: descriptor.needsSecret !== false && !descriptor.needsTls ? 'passwords' : undefined,
+    credentials:
+      descriptor.needsSecret !== false && !descriptor.needsTls ? Credentials.fromSecretName('passwords') : undefined,
     ...props,
   });
 }
@@ -79,7 +80,7 @@ async function runFormer(cluster: Cluster, objects: any[], script: string, claim
 test.each<[engine: string, options: object, written: string, layouts: string[]]>([
   ['postgresql', { standalone: true }, 'pgdata', ['.', 'data', 'pgdata/pgroot/data']],
   ['postgresql', {}, 'pgdata', ['.', 'data']],
-  ['postgresql', { failover: {} }, 'pgdata', ['.', 'data']],
+
   ['mysql', {}, 'data', ['.']],
   ['mysql', { asynchronous: true }, 'data', ['.', 'mysql/data']],
   ['mariadb', {}, 'data', ['.']],
@@ -120,7 +121,7 @@ test.each<[keyof typeof INSTALL, string]>([
   ['mariadb', ''],
 ])('steps: %s opens the data of a plain server in "%s"', (engine, directory) =>
   withCluster(clusterFor(engine), async (cluster) => {
-    const objects = database(engine, {}, { ...EXISTING });
+    const objects = database(engine, {}, EXISTING);
     const client = `${engine} --no-defaults --socket=/tmp/socket -u root -NBe`;
     const query = (
       sql: string,
@@ -162,7 +163,7 @@ test.each([{ standalone: true }, { sentinel: false }, { sentinel: true }])(
 
 test('steps: a plain postgresql has its rows again after the refusal', () =>
   withCluster(clusterFor('postgresql'), async (cluster) => {
-    const objects = database('postgresql', {}, { ...EXISTING });
+    const objects = database('postgresql', {}, EXISTING);
     // The entry points of the images also correct the mode that fsGroup has changed.
     const query = (sql: string) => `export PGDATA=/volume/data; chmod 700 $PGDATA
       pg_ctl -sl /tmp/log start; psql -Atc '${sql}'; pg_ctl -s stop`;

@@ -23,10 +23,10 @@ function admit(objects: any[]): void {
 }
 
 test.each<[string, DatabaseEngine, number, (name: string) => Image, number]>([
-  ['Galera', Engine.mariadb({ version: '11.8', databases }), 1, mariadbImage, 9104],
-  ['asynchronous MariaDB', Engine.mariadb({ version: '11.8', asynchronous: true, databases }), 1, mariadbImage, 9104],
-  ['MySQL', Engine.mysql({ version: '9.7', databases }), 1, mysqlImage, 9104],
-  ['Valkey', Engine.valkey({ version: '9.1', databases }), 3, valkeyImage, 9121],
+  ['Galera', Engine.mariadb({ version: '11.8' }), 1, mariadbImage, 9104],
+  ['asynchronous MariaDB', Engine.mariadb({ version: '11.8', asynchronous: true }), 1, mariadbImage, 9104],
+  ['MySQL', Engine.mysql({ version: '9.7' }), 1, mysqlImage, 9104],
+  ['Valkey', Engine.valkey({ version: '9.1' }), 3, valkeyImage, 9121],
 ])('%s', async (_, engine, replicas, standIn, port) => {
   // CRI-O adds the user to /etc/passwd.
   const imageOf = (name: string): Image => ({ ...standIn(name), users: { ...standIn(name).users, [USER]: USER } });
@@ -36,6 +36,7 @@ test.each<[string, DatabaseEngine, number, (name: string) => Image, number]>([
     replicas,
     credentials: Credentials.fromSecretName('passwords'),
     securityContext: {},
+    declared: databases,
     metrics: true,
     ...backedUp(),
   });

@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { ENGINES } from '.';
 import { engineOf } from './shared/descriptor';
-import { synthesized } from './shared/synthesized';
+import { synthesized, withScriptsInCommands } from './shared/synthesized';
 import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
 
 /**
@@ -16,12 +16,12 @@ const CASES = ENGINES.flatMap((each) =>
 
 function synthesize(engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] {
   const tlsSecretName = engine.supportsTls ? 'certificate' : undefined;
-  const credentialsSecretName = engine.applicationName === 'etcd' ? undefined : 'passwords';
+
   return synthesized({
     name: 'db',
     engine,
     replicas: 3,
-    credentials: Credentials.fromSecretName(credentialsSecretName),
+    credentials: engine.applicationName === 'etcd' ? undefined : Credentials.fromSecretName('passwords'),
     tlsSecretName,
     ...props,
   });
@@ -55,13 +55,12 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
     expect(templateOf(objects)).not.toEqual(templateOf(synthesize(engine({ version }))));
   });
 
-  test('a missing Secret is refused if the engine needs one, and metrics have their port', () => {
-    const withoutSecret = () => synthesize(engine({ version }), { credentials: undefined });
-    if (keys === undefined) expect(withoutSecret).not.toThrow();
-    else
-      expect(withoutSecret).toThrow(
-        `Create a Secret with the ${keys} and write credentials: Credentials.fromSecretName(name)`,
-      );
+  test('the keys of the Secret are generated if the engine needs one, and metrics have their port', () => {
+    const objects = synthesize(engine({ version }), { credentials: undefined });
+    const sources: string = objects.find(({ data }) => data?.sources)?.data.sources ?? '';
+    expect((sources.match(/(?<=^admin\.)\S+/gm) ?? []).sort()).toEqual(
+      (keys?.match(/(?<=')[\w-]+(?=')/g) ?? []).sort(),
+    );
     const measured = () =>
       synthesize(engine({ version }), { metrics: true }).find(({ metadata }) => metadata.name === 'db-metrics').spec
         .ports;
@@ -73,9 +72,9 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
 test('etcd refuses a password that it would not check, and Kafka one that it would send unencrypted', () => {
   expect(() =>
     synthesize(Engine.etcd({ version: '3.7.1' }), { credentials: Credentials.fromSecretName('passwords') }),
-  ).toThrow('credentialsSecretName out');
+  ).toThrow('Leave credentials out');
   expect(() => synthesize(Engine.kafka({ version: '4.3.1' }), { tlsSecretName: undefined })).toThrow(
-    'Write tlsSecretName',
+    'Call addCertificate()',
   );
 });
 
@@ -101,7 +100,7 @@ test('Kafka has three voters and three copies of each record, also with more ser
 
 test('etcd servers join an existing cluster if `isFormed` is set', () => {
   const stateOf = (isFormed?: boolean): string =>
-    synthesize(Engine.etcd({ version: '3.7.1', isFormed })).find(({ kind }) => kind === 'ConfigMap').data.state;
+    synthesize(Engine.etcd({ version: '3.7.1', isFormed })).find(({ data }) => data?.state).data.state;
   expect([stateOf(), stateOf(true)]).toEqual(['new', 'existing']);
 });
 
@@ -150,8 +149,8 @@ describe.each([
     expect(() => synthesize(open)).toThrow(
       `is given a Secret, and '${setting}' is ${value}: nobody would be asked for the password`,
     );
-    const template = templateOf(synthesize(open, withoutSecrets));
-    expect(JSON.stringify(template)).not.toMatch(/PASSWORD|certificates/);
+    const template = templateOf(withScriptsInCommands(synthesize(open, withoutSecrets)));
+    expect(JSON.stringify(templateOf(synthesize(open, withoutSecrets)))).not.toMatch(/PASSWORD|certificates/);
     expect(template.spec.containers[0].readinessProbe.exec.command[2]).toContain("\nadmin_user=''\n");
   });
 
@@ -186,7 +185,7 @@ test('the caches of MySQL fit into its memory limit', () => {
       .args;
   const sizes = (limit: Size): string[] =>
     argumentsOf(limit)
-      .filter((each) => each.endsWith('M'))
+      .filter((each) => each.endsWith('M') && !each.includes('redo_log'))
       .map((each) => each.split('=')[1]);
   expect(sizes(Size.gibibytes(1))).toEqual(['128M', '128M', '64M']);
   expect(sizes(Size.gibibytes(16))).toEqual(['7765M', '728M', '1024M']);

@@ -1,4 +1,4 @@
-/** Goal: heaps, logs and probes of the engines without `addDatabase` fit a busy server. Earlier programs lose nothing. */
+/** Goal: heaps, logs and probes of the engines without `addDatabase` fit a busy server. */
 import { Size } from 'cdk8s';
 import { synthesized } from './shared/synthesized';
 import { type DatabaseEngine, Engine, type StatefulDatabaseProps } from '../../src';
@@ -8,10 +8,9 @@ type Props = Partial<StatefulDatabaseProps>;
 const CASSANDRA = Engine.cassandra({ version: '5.0' });
 const CLICKHOUSE = Engine.clickhouse({ version: '25.8' });
 const ETCD = Engine.etcd({ version: '3.6.7' });
-const [EARLIER, LATEST] = [{}, {}];
 
 function objectsOf(engine: DatabaseEngine, props: Props = {}): any[] {
-  const secrets = { tlsSecretName: 'certificate', credentialsSecretName: engine === ETCD ? undefined : 'passwords' };
+  const secrets = { tlsSecretName: 'certificate' };
   return synthesized({ name: 'db', engine, replicas: 3, storage: Size.gibibytes(100), ...secrets, ...props });
 }
 
@@ -35,11 +34,10 @@ test.each([
   ['KAFKA_HEAP_OPTS', Engine.kafka({ version: '4.1.0' }), '-Xmx1024m', '-Xmx4096m'],
   ['MAX_HEAP_SIZE', CASSANDRA, '768M', '3072M'],
 ])('without a limit, %s follows the request', (name, engine, smallest, of8GiB) => {
-  expect(variable(name, engine, LATEST)).toContain(smallest);
-  expect(variable(name, engine, { ...LATEST, ...memory(1) })).toContain(smallest);
-  expect(variable(name, engine, { ...LATEST, ...memory(8) })).toContain(of8GiB);
-  expect(variable(name, engine, { ...LATEST, ...memory(4, 8) })).toContain(of8GiB);
-  expect(variable(name, engine, { ...EARLIER, ...memory(8) })).not.toMatch(/\dm/i);
+  expect(variable(name, engine, {})).toContain(smallest);
+  expect(variable(name, engine, memory(1))).toContain(smallest);
+  expect(variable(name, engine, memory(8))).toContain(of8GiB);
+  expect(variable(name, engine, memory(4, 8))).toContain(of8GiB);
 });
 
 test('Cassandra 5 gets both heap sizes, without which nodetool exits', () => {
@@ -50,13 +48,13 @@ test.each([
   ['max_hints_size_per_host: 10240MiB', CASSANDRA],
   ['"ZOO_AUTOPURGE_PURGEINTERVAL","value":"1"', Engine.zookeeper()],
   ['<text_log><ttl>event_date + INTERVAL 7 DAY DELETE</ttl></text_log>', CLICKHOUSE],
-])('only the new defaults bound a log with %s', (setting, engine) => {
-  expect([EARLIER, LATEST].map((props) => textOf(engine, props).includes(setting))).toEqual([false, true]);
+])('a log is bounded by %s', (setting, engine) => {
+  expect(textOf(engine)).toContain(setting);
 });
 
 test('a log table of ClickHouse that the user configures gets no TTL, which would conflict with an engine', () => {
   const engine = Engine.clickhouse({ version: '25.8', configuration: { 'text_log.engine': 'ENGINE = Null' } });
-  expect(textOf(engine, LATEST)).toContain('<text_log><engine>ENGINE = Null</engine></text_log>');
+  expect(textOf(engine)).toContain('<text_log><engine>ENGINE = Null</engine></text_log>');
 });
 
 test.each([

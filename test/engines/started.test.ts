@@ -38,8 +38,8 @@ const patch =
 const otherScript: Edit = ({ node }) =>
   node
     .findAll()
-    .filter((each) => each instanceof kplus.ConfigMap && 'start.sh' in each.data)
-    .forEach((each) => ApiObject.of(each).addJsonPatch(JsonPatch.replace('/data/start.sh', 'exit 1')));
+    .filter((each) => each instanceof kplus.ConfigMap && 'patroni.sh' in each.data)
+    .forEach((each) => ApiObject.of(each).addJsonPatch(JsonPatch.replace('/data/patroni.sh', 'exit 1')));
 
 test.each<[string, string, Partial<StatefulDatabaseProps>, Edit?]>([
   ['as it is', STARTED, {}, undefined],
@@ -84,7 +84,11 @@ test('plan knows the effect of the files that the servers apply, and not that of
   expect(
     unknown(manifests({ replicas: 2 }, (database) => ['shop', 'stock'].map((name) => database.addDatabase(name)))),
   ).toBeUndefined();
-  expect(unknown(manifests({ engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } }) }))).toContain(
-    'parameters',
-  );
+  expect(
+    unknown(
+      manifests({
+        engine: Engine.postgresql({ version: '17', parameters: { shared_preload_libraries: 'auto_explain' } }),
+      }),
+    ),
+  ).toContain('parameters');
 });

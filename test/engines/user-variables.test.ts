@@ -15,7 +15,8 @@ function synthesize(name: string, options: object, value: unknown, change?: Chan
   const chart = Testing.chart();
   const database = new StatefulDatabase(chart, 'db', {
     engine,
-    replicas: 1,
+    replicas: name === 'nats' ? 3 : 1,
+    clients: [],
     storage: Size.gibibytes(1),
     ...secretsOf(descriptor),
   });
@@ -63,6 +64,7 @@ const WAYS: [string, Change][] = [
 
 const ESCAPING: [string, object][] = [
   ['postgresql', {}],
+  ['postgresql', { standalone: true }],
   ['postgresql', { failover: { image: 'patroni:17' } }],
   ['postgresql', { version: '18', upgradeFrom: { version: '17' } }],
   ['mysql', {}],

@@ -1,9 +1,8 @@
 /** Goal: text that no server could use gets a warning at synthesis, and other text reaches the server as it is. */
-import { Cron } from 'cdk8s';
 import { ENGINES } from '.';
 import { engineOf, secretsOf } from './shared/descriptor';
 import { backupClaim, synthesized } from './shared/synthesized';
-import { Credentials, DatabaseEngine, Engine, ObjectStore, StatefulDatabaseProps } from '../../src';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps, InitialData, Backups, Bucket } from '../../src';
 import { warningsOf } from '../constructs/warnings';
 
 const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
@@ -16,7 +15,7 @@ const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> 
     ...props,
   });
 const valkey = (options: object, props = {}): any[] => database(Engine.valkey({ version: '9.1', ...options }), props);
-const restore = { claim: backupClaim(), file: 'db.rdb' };
+const initialData = InitialData.fromBackupsInClaim(backupClaim(), { file: 'db.rdb' });
 
 describe.each(ENGINES)('the version of $name', (descriptor) => {
   const withSuffix = (suffix: string) => () =>
@@ -59,7 +58,7 @@ test('names that Sentinel cannot use get a warning', () => {
 });
 
 test('the name of the primary is in no script, and the kubelet does not expand it', () => {
-  const objects = valkey({ primaryName: 'a$(POD_NAME)%s' }, { restore });
+  const objects = valkey({ primaryName: 'a$(POD_NAME)%s' }, { initialData });
   for (const wanted of ['StatefulSet', 'Job']) {
     const [{ command, env }] = objects.find(({ kind }) => kind === wanted).spec.template.spec.containers;
     expect(env).toContainEqual({ name: 'PRIMARY_NAME', value: 'a$$(POD_NAME)%s' });
@@ -71,37 +70,28 @@ test('lines that do not fit into a ConfigMap are refused', () => {
   expect(() => valkey({ configurationLines: ['#'.repeat(2 ** 21)] })).toThrow('a ConfigMap has room for 1048576');
 });
 
-test('the path of an object store keeps $$ and may have a variable of its Secret, and the name of its Secret is checked', () => {
-  const stored = (objectStore: ObjectStore) =>
-    valkey({}, { backup: { claim: backupClaim(), schedule: Cron.daily(), objectStore } });
-  const { jobTemplate } = stored({ path: 'b/a$$ $(RCLONE_CONFIG_STORE_REGION)', secretName: 'store' }).find(
-    ({ kind }) => kind === 'CronJob',
-  ).spec;
-  expect(jobTemplate.spec.template.spec.containers[0].env).toContainEqual({
-    name: 'STORE',
-    value: 'b/a$$$ $(RCLONE_CONFIG_STORE_REGION)',
-  });
-  expect(warningsOf(() => stored({ path: 'b', secretName: 'a b' }))).toContain(
-    "the Secret of the object store is 'a b'",
-  );
+test('the path of a bucket keeps $$', () => {
+  const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', path: 'a$$', secretName: 'store' });
+  const { jobTemplate } = valkey({}, { backups: Backups.toBucket(bucket) }).find(({ kind }) => kind === 'CronJob').spec;
+  expect(jobTemplate.spec.template.spec.containers[0].env).toContainEqual({ name: 'STORE', value: 'backups/a$$$' });
 });
 
-test.each(['credentialsSecretName', 'tlsSecretName'])('%s is checked', (field) => {
-  expect(warningsOf(() => valkey({}, { [field]: 'a b' }))).toContain("is 'a b'");
-});
+test.each([{ credentials: Credentials.fromSecretName('a b') }, { tlsSecretName: 'a b' }])(
+  'the name of a Secret is checked (%#)',
+  (props) => {
+    expect(warningsOf(() => valkey({}, props))).toContain("is 'a b'");
+  },
+);
 
 describe.each(['${STAGE}', '${STAGE:=test}', '{{ .Values.stage }}'])('the placeholder %s', (placeholder) => {
   test.each(ENGINES)('passes without a warning for $name', (descriptor) => {
-    const secrets = Object.entries(secretsOf(descriptor)).map(([field, name]) => [
-      field,
-      name && `${placeholder}-${name}`,
-    ]);
     const version = `${parseInt(descriptor.version)}.${placeholder}`;
     const props = {
       storageClassName: placeholder,
       priorityClassName: placeholder,
       labels: { stage: placeholder },
-      ...Object.fromEntries(secrets),
+      ...secretsOf(descriptor, `${placeholder}-passwords`),
+      tlsSecretName: descriptor.needsTls ? `${placeholder}-certificate` : undefined,
     };
     expect(
       warningsOf(() => {
@@ -121,7 +111,12 @@ test('a placeholder does not hide a release that is too old, or the rest of a na
 
 test.each(['public', 'none'])('PostgreSQL reserves the role %s, but not such a database', (name) => {
   const withUser = (user: string) => () =>
-    database(Engine.postgresql({ version: '17', databases: [{ name, user, credentialsSecretName: 'login' }] }));
+    synthesized({
+      name: 'db',
+      engine: Engine.postgresql({ version: '17' }),
+      replicas: 3,
+      declared: [{ name, user, credentialsSecretName: 'login' }],
+    });
   expect(withUser(name)).toThrow(`a role for an application is called '${name}'`);
   expect(withUser('shop')).not.toThrow();
 });

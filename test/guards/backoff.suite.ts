@@ -4,7 +4,7 @@
  * (client-go, util/workqueue: delaying_queue.go and default_rate_limiters.go).
  */
 import { Duration } from 'cdk8s';
-import { guarded, namespaceObject, textOf } from './program';
+import { guarded, namespaceObject, sharedPolicies, textOf } from './program';
 import { Stage, startBench } from './stage';
 import { RECENT } from '../../src/diagnose/live/clock';
 import { Bench, isReady } from '../cluster-bench/bench';
@@ -41,7 +41,13 @@ async function reachLongestDelay(stage: Stage): Promise<void> {
 
 test('an update that waits for the next retry goes on after the deletion of its highest pod', async () => {
   const stage = new Stage(bench, 'late');
-  await bench.apply(textOf([namespaceObject('late'), ...guarded('late', { minReady: Duration.seconds(MIN_READY) })]));
+  await bench.apply(
+    textOf([
+      namespaceObject('late'),
+      ...sharedPolicies(),
+      ...guarded('late', { minReady: Duration.seconds(MIN_READY) }),
+    ]),
+  );
   await stage.settled();
   await reachLongestDelay(stage);
 

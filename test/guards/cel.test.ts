@@ -1,16 +1,18 @@
 /** Goal: the expressions of the policies decide as the model and the manual say, and a bug in them fails this file. */
 import { Admission, type Request } from './admission';
 import { guarded, sharedPolicies } from './program';
-import { GUARD_RELEASES, releasedGuards } from './releases';
+import { GUARD_RELEASES, ownPolicies, releasedGuards } from './releases';
 import { forEachState, guardedProblem, ORDINALS, scaleTo, UPDATE } from './scale-downs';
 import * as f from '../../src/cluster/fields';
 import { isHeldByGuard } from '../../src/cluster/order-guard';
 import { get } from '../../src/cluster/row';
 import { changed } from '../plan/manifests';
 
-const OWN = guarded('shop');
+const APPLICATION = guarded('shop');
 const SHARED = sharedPolicies();
-const [SET, MARKER] = ['StatefulSet', 'ServiceAccount'].map((wanted) => OWN.find(({ kind }) => kind === wanted));
+const [SET, MARKER] = ['StatefulSet', 'ServiceAccount'].map((wanted) =>
+  APPLICATION.find(({ kind }) => kind === wanted),
+);
 const CONTROLLER = 'system:serviceaccount:kube-system:statefulset-controller';
 const RELEASED = { 'cdk8s-stateful/may-be-deleted': 'true' };
 
@@ -287,8 +289,8 @@ const PRESENT = new Map(
 describe.each(MINORS)('on 1.%d', (minor) => {
   test.each([
     ['GuardPolicies', SHARED],
-    ['the policies of one StatefulSet', OWN],
-    ['those policies without a namespace', guarded(undefined)],
+    ['the policies of one StatefulSet', ownPolicies('shop')],
+    ['those policies without a namespace', ownPolicies()],
   ])('%s answer as the model and the manual do', (_, objects) => {
     expect(PRESENT.get(minor)!.length).toBeGreaterThan(PROMISED.length + SINCE_1_7.length + 50);
     expect(wrongAnswers(objects, minor, PRESENT.get(minor)!)).toEqual([]);

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { PercentOrAbsolute } from 'cdk8s-plus-28';
-import { releasedGuards } from './releases';
-import { BOTH, guarded, namespaceObject, textOf } from './program';
+import { ownPolicies, releasedGuards } from './releases';
+import { BOTH, guarded, sharedPolicies, namespaceObject, textOf } from './program';
 import { KubernetesVersion, ClaimRetention, ReadinessModel, StatefulWorkloadProps, UpdateStrategy } from '../../src';
 import { CORE } from '../../src/cli/core';
 import { affectedBy } from '../../src/plan/report';
@@ -19,10 +19,10 @@ import { warningsOf } from '../constructs/warnings';
 const folder = temporaryFolder();
 const voters = (props: StatefulWorkloadProps = {}): any[] =>
   guarded('shop', { readinessModel: ReadinessModel.MAJORITY, ...props });
-const GUARDED = textOf(voters());
+const GUARDED = textOf([...voters(), ...ownPolicies('shop')]);
 const UNGUARDED = textOf(voters({ guards: undefined }));
-const WITHOUT_POLICIES = textOf(voters({ guards: { ...BOTH, installedPolicies: true } }));
-const POSTGRESQL = textOf(manifestsOf((chart) => orders(chart, { guards: BOTH })));
+const WITHOUT_POLICIES = textOf(voters());
+const POSTGRESQL = textOf([...sharedPolicies(), ...manifestsOf((chart) => orders(chart, { guards: BOTH }))]);
 const [, ...EXPLAIN] = /cdk8s-stateful (\S+) (\S+)/.exec(snippet('how-to/guard-a-database', 'policies'))!;
 const POLICIES = runCli(EXPLAIN, CORE).out;
 
@@ -44,8 +44,8 @@ describe('synthesis', () => {
     expect(objects.find(({ kind }) => kind === 'ServiceAccount').metadata.annotations[key]).toBe(expected);
   });
 
-  test('with installed policies, all objects are in the namespace', () => {
-    const objects = voters({ guards: { ...BOTH, installedPolicies: true } });
+  test('all objects are in the namespace', () => {
+    const objects = voters();
     expect(objects.filter(({ metadata }) => metadata.namespace !== 'shop')).toEqual([]);
     expect(textOf(voters({ guards: { installedPolicies: true } }))).toBe(UNGUARDED);
   });
@@ -67,7 +67,7 @@ describe('synthesis', () => {
   ])('refuses with "%s"', (message, props) => expect(() => voters(props)).toThrow(message));
 
   test("warns of the string 'false', which turns a guard on", () =>
-    expect(warningsOf(() => voters({ guards: { order: 'false' as any } }))).toContain(
+    expect(warningsOf(() => voters({ guards: { ...BOTH, order: 'false' as any } }))).toContain(
       "guards.order is the string 'false'",
     ));
 });
@@ -88,7 +88,7 @@ describe('prove', () => {
   }
 
   test.each<[string, string, ProveOptions?]>([
-    ['its own policies', GUARDED],
+    ['the policies of one StatefulSet', GUARDED],
     ['renamed and reworded policies', GUARDED.replaceAll('shop.db.', 'team-').replaceAll('until all pods of', 'for')],
     ['the policies of `explain`', `${WITHOUT_POLICIES}\n---\n${POLICIES}`],
     ['the cluster profile', WITHOUT_POLICIES, profile('guardPolicies: true')],
@@ -152,10 +152,7 @@ describe('prove', () => {
     });
 
     test('the policy of 1.6.0 has a limit, and no silent gap', () => {
-      const installed = textOf([
-        ...releasedGuards('1.6.0', 'shared'),
-        ...voters({ guards: { ...BOTH, installedPolicies: true } }),
-      ]);
+      const installed = textOf([...releasedGuards('1.6.0', 'shared'), ...voters()]);
       expect(statementsOf(installed)).toContainEqual(
         expect.objectContaining({ status: 'limit', text: expect.stringContaining('is never replaced') }),
       );

@@ -1,6 +1,6 @@
 /** Goal: `plan` tells when a guard comes too late, refuses a change, or stays behind. */
 import { BOTH, guarded, sharedPolicies, textOf } from './program';
-import { releasedGuards } from './releases';
+import { ownPolicies, releasedGuards } from './releases';
 import { ClaimRetention, StatefulWorkloadProps } from '../../src';
 import { planOfUnits } from '../../src/plan';
 import { affectedBy, type Plan } from '../../src/plan/report';
@@ -10,8 +10,7 @@ import { changed, planOf } from '../plan/manifests';
 import { profile } from '../prove/manifests';
 import { applierOf, sideOf } from '../tools/versions';
 
-const installed = (props: StatefulWorkloadProps = {}, claim?: string): any[] =>
-  guarded('shop', { guards: { ...BOTH, installedPolicies: true }, ...props }, claim);
+const installed = (props: StatefulWorkloadProps = {}, claim?: string): any[] => guarded('shop', props, claim);
 const withImage = (objects: any[]): any[] => JSON.parse(changed(JSON.stringify(objects), 'server:1', 'server:1.1'));
 const rulesOf = (plan: Plan): string[] =>
   affectedBy(plan).flatMap(({ name, consequences }) =>
@@ -26,7 +25,7 @@ function plannedBy(tool: Controller, old: any[], next: any[]): Plan {
 }
 
 const UNGUARDED = guarded('shop', { guards: {} });
-const OWN = guarded('shop');
+const OWN = [...installed(), ...ownPolicies('shop')];
 const SHARED = sharedPolicies();
 
 describe('a guard and an image in one merge', () => {
@@ -82,7 +81,7 @@ describe('an edit of the marker', () => {
 });
 
 describe('protection that stays behind', () => {
-  const ORDER_ONLY = { guards: { order: true } };
+  const ORDER_ONLY = { guards: { ...BOTH, deletionProtection: false } };
   const DELETING = guarded('shop', {
     ...ORDER_ONLY,
     persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE },

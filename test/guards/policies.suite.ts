@@ -18,25 +18,24 @@ import { profile, read } from '../prove/manifests';
 import { diagnosisOfText } from '../diagnose/live';
 import { ORDER_GUARD_CHECKED, ORDER_GUARD_WAITS, pattern } from '../messages';
 
-/** Both user names of the controller, each with the policies of a cluster and with those of a StatefulSet. */
+/** Both user names of the controller. */
 const DISTRIBUTIONS = [
-  { title: '1.38, accounts', version: '1.38', hasControllerAccounts: true, installedPolicies: true },
+  { title: '1.38, accounts', version: '1.38', hasControllerAccounts: true },
   {
     title: '1.38, shared user',
     version: '1.38',
     hasControllerAccounts: false,
-    installedPolicies: false,
     isGateOff: true,
   },
-  { title: '1.37, accounts', version: '1.37', hasControllerAccounts: true, installedPolicies: true },
-  { title: '1.36, shared user', version: '1.36', hasControllerAccounts: false, installedPolicies: true },
-  { title: '1.35, accounts', version: '1.35', hasControllerAccounts: true, installedPolicies: false },
-  { title: '1.34, shared user', version: undefined, hasControllerAccounts: false, installedPolicies: false },
-  { title: '1.34, accounts', version: undefined, hasControllerAccounts: true, installedPolicies: true },
-  { title: '1.33, accounts', version: '1.33.4', hasControllerAccounts: true, installedPolicies: false },
-  { title: '1.32, shared user', version: '1.32.3', hasControllerAccounts: false, installedPolicies: false },
-  { title: '1.31, shared user', version: '1.31.4', hasControllerAccounts: false, installedPolicies: true },
-  { title: '1.30, accounts', version: '1.30.3', hasControllerAccounts: true, installedPolicies: false },
+  { title: '1.37, accounts', version: '1.37', hasControllerAccounts: true },
+  { title: '1.36, shared user', version: '1.36', hasControllerAccounts: false },
+  { title: '1.35, accounts', version: '1.35', hasControllerAccounts: true },
+  { title: '1.34, shared user', version: undefined, hasControllerAccounts: false },
+  { title: '1.34, accounts', version: undefined, hasControllerAccounts: true },
+  { title: '1.33, accounts', version: '1.33.4', hasControllerAccounts: true },
+  { title: '1.32, shared user', version: '1.32.3', hasControllerAccounts: false },
+  { title: '1.31, shared user', version: '1.31.4', hasControllerAccounts: false },
+  { title: '1.30, accounts', version: '1.30.3', hasControllerAccounts: true },
 ];
 
 const underNewName = (object: any): object => ({ ...object, metadata: { name: `${object.metadata.name}.edited` } });
@@ -62,7 +61,7 @@ async function typeAdvice(bench: Bench, input: string): Promise<void> {
   for (const command of commands) await bench.type(command);
 }
 
-describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, hasControllerAccounts, isGateOff }) => {
+describe.each(DISTRIBUTIONS)('$title', ({ title, version, hasControllerAccounts, isGateOff }) => {
   const minor = Number(title.slice(2, 4));
   const isSince38 = minor >= 38;
   /** With the gate MaxUnavailableStatefulSet, the controller replaces a pod that is down first, and then waits for it. */
@@ -73,20 +72,17 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
       { programs: programsOf(version), hasControllerAccounts },
       isGateOff ? { MaxUnavailableStatefulSet: false } : {},
     );
-    if (installedPolicies) await bench.apply(guardsText());
+    await bench.apply(guardsText());
     // The first run builds a version that conda-forge lacks.
   }, 1_800_000);
   afterAll(() => bench.end());
 
   const manifestsOf = (namespace: string, props: StatefulWorkloadProps = {}, claim?: string): string =>
-    textOf([
-      namespaceObject(namespace),
-      ...guarded(namespace, { guards: { ...BOTH, installedPolicies }, ...props }, claim),
-    ]);
+    textOf([namespaceObject(namespace), ...guarded(namespace, props, claim)]);
 
   /** Types the commands that `plan` prints under one of its rules. */
   async function followPlan(old: string, next: string, rule: string): Promise<void> {
-    const commands = affectedBy(planOf(old, next, installedPolicies ? profile('guardPolicies: true') : {}))
+    const commands = affectedBy(planOf(old, next, profile('guardPolicies: true')))
       .flatMap(({ consequences }) => consequences.filter((each) => each.rule === rule))
       .flatMap(({ details }) => details.flatMap((detail) => detail.commands ?? []));
     expect(commands).not.toEqual([]);
@@ -273,7 +269,7 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
         await errorOf(stage.kubectl('annotate sa db-deletion-protection cdk8s-stateful/protected-pvcs-')),
       ];
       expect(errors).toEqual(errors.map(() => expect.stringContaining('kubectl annotate serviceaccount')));
-      expect(await checked('renamed')).toEqual(BOTH);
+      expect(await checked('renamed')).toEqual({ order: true, deletionProtection: true });
 
       const listIs = (claims: string) =>
         stage.kubectl(
@@ -295,7 +291,7 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
     test.concurrent('lets a pod return under whenScaled: Delete, after the release that `plan` prints', async () => {
       const stage = await deploy('retention');
       const next = manifestsOf('retention', {
-        guards: { order: true, installedPolicies },
+        guards: { ...BOTH, deletionProtection: false },
         persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE },
       });
       await followPlan(manifestsOf('retention'), next, 'guards');
@@ -331,7 +327,7 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
       const chart = `cd; mkdir -p chart/templates; cat > chart/templates/all.yaml; printf 'name: db\nversion: 1.0.0' > chart/Chart.yaml`;
       await bench.type(
         `${chart}; helm install db chart`,
-        Yaml.stringify(namespaceObject('released'), ...guarded('released', { guards: { ...BOTH, installedPolicies } })),
+        Yaml.stringify(namespaceObject('released'), ...guarded('released')),
       );
       await Promise.all([stage.settled(), pause(RELOAD)]);
       await errorOf(bench.type('helm uninstall db'));
@@ -377,27 +373,27 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
     });
 
     /** Deletes the bindings whose line passes this filter, and applies them again. */
-    async function recreateBindings(filter: string, namespace: string): Promise<void> {
+    async function recreateBindings(filter: string): Promise<void> {
       const list =
         'kubectl get validatingadmissionpolicybindings --no-headers -o custom-columns=:.metadata.name,:.metadata.annotations';
       await bench.type(
         `${list} | grep map | ${filter} | cut -d ' ' -f 1 | xargs kubectl delete validatingadmissionpolicybinding`,
       );
       await pause(RELOAD);
-      await bench.apply(installedPolicies ? guardsText() : manifestsOf(namespace));
+      await bench.apply(guardsText());
       await pause(RELOAD);
     }
 
     test('the guard holds after a tool has pruned the bindings, and created them again', async () => {
       const stage = await deploy('pruned');
-      await recreateBindings('grep -v Prune=false', 'pruned');
-      expect(await checked('pruned')).toEqual(BOTH);
+      await recreateBindings('grep -v Prune=false');
+      expect(await checked('pruned')).toEqual({ order: true, deletionProtection: true });
       await expectHeldUpdate(stage);
     });
 
     test('after all bindings were deleted, an update goes on or has a way out, and the check tells which', async () => {
       const stage = await deploy('frozen');
-      await recreateBindings('cat', 'frozen');
+      await recreateBindings('cat');
       await stage.setImage(2);
       if (!isSince38) {
         await stage.refused(/130887/);
@@ -409,7 +405,7 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
     });
 
     test('after all was deleted and applied again, a StatefulSet takes updates, and the check says if it is guarded', async () => {
-      const all = `${installedPolicies ? guardsText() : ''}\n${textOf(guarded('trial', { guards: { ...BOTH, installedPolicies } }))}`;
+      const all = `${guardsText()}\n${textOf(guarded('trial'))}`;
       const stage = await deploy('trial');
       await errorOf(bench.type('kubectl delete -f -', all));
       await Promise.all([stage.until('the pods are gone', () => stage.size === 0), pause(RELOAD)]);
@@ -426,10 +422,7 @@ describe.each(DISTRIBUTIONS)('$title', ({ title, version, installedPolicies, has
 const isOfDb = ({ metadata }: any): boolean => !metadata.name.includes('orders');
 
 /** The StatefulSet `db` of the stored releases, with the shared policies. */
-const MOVED = [
-  ...sharedPolicies(),
-  ...guarded('shop', { guards: { ...BOTH, installedPolicies: true }, securityContext: undefined }),
-];
+const MOVED = [...sharedPolicies(), ...guarded('shop', { securityContext: undefined })];
 
 describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
   let bench: Bench;
@@ -455,7 +448,7 @@ describe.each(GUARD_RELEASES)('the policies of %s, on 1.38', (release) => {
       await pause(RELOAD);
       expect(stage.pod(0)).toBeUndefined();
     }
-    await bench.type(snippet('how-to/guard-a-database', 'delete-own-policies'));
+    await bench.type(snippet('how-to/update-the-library', 'delete-own-policies'));
     await pause(RELOAD);
     // The controller has backed off, and an edit wakes it.
     await stage.kubectl('annotate sts db touched=1');
@@ -479,7 +472,7 @@ test('on 1.34, both guards hold at each moment of a move from the policies of 1.
     const steps = (async () => {
       await bench.apply(textOf(MOVED));
       await pause(RELOAD);
-      await bench.type(snippet('how-to/guard-a-database', 'delete-own-policies'));
+      await bench.type(snippet('how-to/update-the-library', 'delete-own-policies'));
       await pause(RELOAD);
     })().finally(() => (move.isDone = true));
     const answers = new Set<boolean>();
@@ -506,9 +499,7 @@ test('on 1.34, `diagnose` has a way out if the watch of 1.6.0 refuses each updat
     for (const verb of ['apply', 'delete', 'apply'])
       await bench.type(`kubectl ${verb} -f -; sleep ${RELOAD}`, policies);
     const stage = new Stage(bench, 'newer');
-    await bench.apply(
-      textOf([namespaceObject('newer'), ...guarded('newer', { guards: { ...BOTH, installedPolicies: true } })]),
-    );
+    await bench.apply(textOf([namespaceObject('newer'), ...guarded('newer')]));
     await stage.settled();
     await typeAdvice(bench, await errorOf(stage.kubectl('set image sts/db server=example.com/server:2')));
     await pause(RELOAD);

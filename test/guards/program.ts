@@ -3,8 +3,9 @@ import { Chart, Size, Testing } from 'cdk8s';
 import { PodManagementPolicy } from 'cdk8s-plus-28';
 import { AntiAffinity, GuardPolicies, Guards, StatefulWorkload, StatefulWorkloadProps } from '../../src';
 
-export const BOTH: Guards = { order: true, deletionProtection: true };
+export const BOTH: Guards = { order: true, deletionProtection: true, installedPolicies: true };
 
+/** The objects of the application's chart, which has no policies. */
 export function guarded(namespace: string | undefined, props: StatefulWorkloadProps = {}, claim = 'data'): any[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace });
   addGuarded(chart, props, claim);

@@ -12,3 +12,12 @@ export const releasedFile = (release: string, name: string): string => join(RELE
 /** `shared` is the output of `explain guards`. Each other form has the StatefulSets `db` and `orders`. */
 export const releasedGuards = (release: string, form: 'shared' | 'own' | 'no-namespace' | 'installed'): any[] =>
   frozenObjects(releasedFile(release, `${form}.yaml.gz`)).filter(Boolean);
+
+const isPolicyOfDb = ({ kind, metadata }: any): boolean =>
+  kind.startsWith('ValidatingAdmissionPolicy') && !metadata.name.includes('orders');
+
+/** The policies that the StatefulSet `db` of 1.7.0 wrote for itself. Clusters still have them. */
+export function ownPolicies(namespace?: string): any[] {
+  const policies = releasedGuards('1.7.0', namespace === undefined ? 'no-namespace' : 'own').filter(isPolicyOfDb);
+  return JSON.parse(JSON.stringify(policies).replaceAll(/\bshop\b/g, namespace ?? 'shop'));
+}

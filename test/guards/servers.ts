@@ -1,5 +1,5 @@
 /** Goal: on real servers, the counterexample of `prove` takes a second server without the guards, and none with them. */
-import { BOTH } from './program';
+import { BOTH, sharedPolicies } from './program';
 import { demoteFirstPod } from '../counterexamples/counterexamples';
 import { kindsOf } from '../counterexamples/kinds';
 import { Typist } from '../counterexamples/typist';
@@ -45,7 +45,7 @@ export function typeWithGuards(target: Target): void {
     if (isGuarded) {
       test('adding them restarts no server', async () => {
         const { runs } = database;
-        const guarded = database.synthesize({ props: { guards: BOTH } });
+        const guarded = [...sharedPolicies(), ...database.synthesize({ props: { guards: BOTH } })];
         // The counterexample has changed the image.
         const { containers } = guarded.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
         containers[0].image = database.cluster.pod(database.pods[0]).spec.containers[0].image;

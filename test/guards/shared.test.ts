@@ -1,7 +1,7 @@
 /** Goal: the policies belong to the cluster, and their releases work with the applications of other releases. */
 import { readFileSync } from 'fs';
 import { App, ApiObject, Chart, JsonPatch, Testing } from 'cdk8s';
-import { addGuarded, BOTH, guarded, sharedPolicies, textOf } from './program';
+import { addGuarded, guarded, sharedPolicies, textOf } from './program';
 import { GUARD_RELEASES, releasedFile, releasedGuards } from './releases';
 import { GuardPolicies, Guarantee, ReadinessModel, StatefulWorkload } from '../../src';
 import { overview } from '../../src/jest';
@@ -13,14 +13,14 @@ import { parseAllDocuments } from 'yaml';
 import { planOf } from '../plan/manifests';
 import { profile, read } from '../prove/manifests';
 
-const INSTALLED = guarded('shop', { guards: { ...BOTH, installedPolicies: true } });
+const INSTALLED = guarded('shop');
 
 function appWith(isPlatformFirst: boolean): { app: App; shop: Chart; platform: Chart } {
   const app = Testing.app();
   const platform = new Chart(app, 'platform', { namespace: 'platform' });
   const shop = new Chart(app, 'shop', { namespace: 'shop' });
   if (isPlatformFirst) new GuardPolicies(platform, 'guards');
-  addGuarded(shop);
+  addGuarded(shop, { guards: { order: true, deletionProtection: true } });
   if (!isPlatformFirst) new GuardPolicies(platform, 'guards');
   return { app, shop, platform };
 }
@@ -41,9 +41,9 @@ describe('GuardPolicies', () => {
     },
   );
 
-  test('changes nothing in another app', () => {
+  test('does not count for another app', () => {
     appWith(true);
-    expect(guarded('shop')).toHaveLength(INSTALLED.length + 8);
+    expect(() => guarded('shop', { guards: { order: true } })).toThrow(/no GuardPolicies.*installedPolicies: true/);
   });
 
   test('counts for the matchers of a chart in its app, and is in no overview of that chart', () => {
@@ -53,7 +53,7 @@ describe('GuardPolicies', () => {
     expect(shop).toBeProved({ scenarios, guarantees: ['hygiene/guards'], failOn: 'warning' });
     expect(Testing.synth(shop)).not.toBeProved({ scenarios, guarantees: ['hygiene/guards'], failOn: 'warning' });
     expect(shop).toUpgradeSafelyFrom(Testing.synth(shop));
-    expect(overview(shop, { complete: true })).not.toContain('Admission');
+    expect(overview(shop)).not.toContain('Admission');
   });
 
   test('a report says when only the cluster profile has the policies', () => {
@@ -64,65 +64,48 @@ describe('GuardPolicies', () => {
   });
 });
 
-describe.each(GUARD_RELEASES)('release %s', (release) => {
-  function chartOf(form: string): Chart {
-    const program = { exports: {} as any };
-    const load = (name: string): unknown => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
-    new Function('require', 'module', readFileSync(releasedFile(release, 'program.js.txt'), 'utf8'))(load, program);
-    return program.exports.chartOf(form);
-  }
-  /** Without the restart that another correction of an engine can bring to `orders`. */
-  const rowsOf = (old: any[], next: any[]): string[] =>
-    affectedBy(planOf(textOf(old), textOf(next))).flatMap(({ name, consequences }) =>
-      consequences
-        .filter(({ rule }) => name !== 'orders' || rule === 'guards')
-        .map(({ headline, rule }) => `${headline} ${name}/${rule}`),
-    );
+/** Runs the program of 1.7.0 with the present code. */
+function chartOf(form: string): Chart {
+  const program = { exports: {} as any };
+  const load = (name: string): unknown => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
+  new Function('require', 'module', readFileSync(releasedFile('1.7.0', 'program.js.txt'), 'utf8'))(load, program);
+  return program.exports.chartOf(form);
+}
 
-  describe.each(['own', 'no-namespace', 'installed'] as const)('the form %s', (form) => {
-    const released = releasedGuards(release, form);
-    const present = Testing.synth(chartOf(form));
-
-    test('keeps its objects, their names and its pods', () => {
-      const [before, after] = [released, present].map((objects) =>
-        // The name of a Job has the checksum of its pod.
-        objects.map(({ kind, metadata, spec }) => [
-          kind,
-          kind === 'Job' || metadata.name,
-          metadata.name === 'db' && spec.template,
-        ]),
-      );
-      expect(after).toEqual(before);
-      expect(rowsOf(released, present)).toEqual([]);
-    });
-  });
-
-  test.each(['OrderGuard-0', 'OrderGuard-5', 'DeletionProtection'])(
-    'a patch of %s changes the complete overview',
-    (id) => {
-      const chart = chartOf('own');
-      const unpatched = overview(chartOf('own'), { complete: true });
-      const patch =
-        id === 'DeletionProtection'
-          ? JsonPatch.add('/metadata/annotations/argocd.argoproj.io~1sync-wave', '3')
-          : JsonPatch.add('/spec/matchPolicy', 'Exact');
-      const object = chart.node.findChild('db').node.findChild(id) as ApiObject;
-      object.addJsonPatch(
-        id === 'OrderGuard-0' ? JsonPatch.replace('/spec/validations/0/messageExpression', "'wait'") : patch,
-      );
-      expect(overview(chart, { complete: true })).not.toBe(unpatched);
-    },
+/** Without the other changes that a release can bring to `orders`. */
+const rowsOf = (old: any[], next: any[]): string[] =>
+  affectedBy(planOf(textOf(old), textOf(next))).flatMap(({ name, consequences }) =>
+    consequences
+      .filter(({ rule }) => !name.startsWith('orders') || rule === 'guards')
+      .map(({ headline, rule }) => `${headline} ${name}/${rule}`),
   );
+
+test('a patch of the marker changes the overview', () => {
+  const chart = chartOf('installed');
+  const marker = chart.node.findChild('db').node.findChild('DeletionProtection') as ApiObject;
+  marker.addJsonPatch(JsonPatch.add('/metadata/annotations/argocd.argoproj.io~1sync-wave', '3'));
+  expect(overview(chart)).not.toBe(overview(chartOf('installed')));
+});
+
+describe.each(GUARD_RELEASES)('release %s', (release) => {
+  test('with installed policies, the markers and the pods of the workload stay', () => {
+    const [released, present] = [releasedGuards(release, 'installed'), Testing.synth(chartOf('installed'))];
+    const lasting = (objects: any[]): unknown[] =>
+      objects.flatMap(({ metadata, spec }) => {
+        if (metadata.name.endsWith('-deletion-protection')) return [metadata.name, metadata.labels];
+        return metadata.name === 'db' ? spec.template : [];
+      });
+    expect(lasting(released)).toHaveLength(5);
+    expect(lasting(present)).toEqual(lasting(released));
+    expect(rowsOf(released, present)).toEqual([]);
+  });
 
   test.each<[string, any[]]>([
     ['its own policies', releasedGuards(release, 'own')],
     ['its policies without a namespace', releasedGuards(release, 'no-namespace')],
     [
       'its policies with a present application',
-      [
-        ...releasedGuards(release, 'shared'),
-        ...guarded('shop', { readinessModel: ReadinessModel.MAJORITY, guards: { ...BOTH, installedPolicies: true } }),
-      ],
+      [...releasedGuards(release, 'shared'), ...guarded('shop', { readinessModel: ReadinessModel.MAJORITY })],
     ],
     ['its application with the present policies', [...sharedPolicies(), ...releasedGuards(release, 'installed')]],
   ])('the checker counts on %s', (_, objects) => {

@@ -6,20 +6,11 @@ import { join } from 'node:path';
 import { Cron, Duration, Testing } from 'cdk8s';
 import { Entries, loopbackAddress, Sandbox } from './sandbox';
 import { MINIO_PROGRAMS, startAzurite, startFakeGcs, startMinio, Store } from './stores';
-import {
-  Backups,
-  Bucket,
-  BucketBackupOptions,
-  Credentials,
-  Engine,
-  FromBackupsOptions,
-  InitialData,
-  StatefulDatabaseProps,
-} from '../../src';
+import { Backups, Bucket, BucketBackupOptions, Credentials, Engine, FromBackupsOptions, InitialData } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { snippet } from '../docs/manual';
 import { installed } from '../engines/shared/servers';
-import { backedUp, synthesized } from '../engines/shared/synthesized';
+import { synthesized } from '../engines/shared/synthesized';
 import { pattern, RESTORED_ALREADY } from '../messages';
 
 const programsOf = (name: 'rclone' | 'postgresql-on-host'): string => join(installed(name), 'programs/bin');
@@ -59,9 +50,10 @@ interface Run {
   readonly variables?: { readonly [name: string]: string };
 }
 
-function run(props: Partial<StatefulDatabaseProps>, role: string, only: string[] | undefined, given: Run) {
+function run(props: Partial<Parameters<typeof synthesized>[0]>, role: string, only: string[] | undefined, given: Run) {
   const { store = stores.MinIO, use = 'all' } = given;
-  const engine = Engine.postgresql({ version: '17' });
+  // With failover, pgBackRest writes to the bucket in place of dumps.
+  const engine = Engine.postgresql({ version: '17', standalone: true });
   const objects = synthesized({
     name: 'db',
     engine,
@@ -268,23 +260,6 @@ test('a token stays out of the log if Azure does not answer', async () => {
   expect(log).not.toMatch(/sig=[^&"]{20}/);
 });
 
-test('the deprecated objectStore uploads twice with a key that cannot read', async () => {
-  const { endpoint } = stores.MinIO.bucket(path)._spec;
-  const options = { TYPE: 's3', PROVIDER: 'Minio', ENDPOINT: endpoint!, NO_HEAD: 'true', NO_HEAD_OBJECT: 'true' };
-  const remote = { ...options, NO_CHECK_BUCKET: 'true', ACCESS_KEY_ID: 'write', SECRET_ACCESS_KEY: 'long-secret' };
-  const variables = Object.fromEntries(
-    Object.entries(remote).map(([key, value]) => [`RCLONE_CONFIG_STORE_${key}`, value]),
-  );
-  const objectStore = { path: `backups/${path}`, secretName: 'store' };
-  const backup = { ...backedUp().backup!, claim: claim('scratch'), objectStore };
-  for (const days of [1, 0]) {
-    dump(days);
-    const given = { variables: { ...variables, SSL_CERT_FILE: '/tmp/authority' } };
-    expect(await run({ backup }, 'backup', ['upload'], given)).toMatch(/^0: /);
-  }
-  expect(await listDumps()).toEqual([1, 0].map(fileOfAge));
-});
-
 describe('with PostgreSQL', () => {
   const host = loopbackAddress();
   const ask = (sql: string, database: string) =>
@@ -295,8 +270,8 @@ describe('with PostgreSQL', () => {
     .sort()
     .reverse();
   const start = (initialData: InitialData, entries: Entries = {}) => {
-    const engine = Engine.postgresql({ version: '17', databases: [{ name: 'shop', credentialsSecretName: 'shop' }] });
-    return run({ engine, initialData }, 'restore', undefined, { use: 'read', entries, variables: { PGHOST: host } });
+    const declared = [{ name: 'shop', credentialsSecretName: 'shop' }];
+    return run({ declared, initialData }, 'restore', undefined, { use: 'read', entries, variables: { PGHOST: host } });
   };
 
   beforeAll(() =>

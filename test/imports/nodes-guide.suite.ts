@@ -97,14 +97,13 @@ describe('PostgreSQL', () => {
     });
   });
 
-  test('imports a dump from the bucket into a fixed primary', async () => {
+  test('imports a dump from the bucket into a standalone server', async () => {
     const dump = `cd /tmp; ${snippet('how-to/move-in-and-out', 'dump').trim()}; base64 shop.dump`;
     const encoded = await live.ask(0, `export OLD_URL='${url}'; ${dump}`);
     const login = '--s3-provider=Other --s3-access-key-id=key --s3-secret-access-key=secret --no-check-certificate';
     const upload = `rclone rcat --config= ${login} --s3-endpoint=https://127.0.0.1:9000 :s3:shop-backups/shop.dump`;
     await elsewhere.type(`kubectl exec -i deployment/store -- sh -c 'base64 -d | ${upload}'`, encoded);
-    const fixed = 'Defaults.V1_3, credentials: Credentials.generated(), clients: []';
-    const program = edited(inStore(snippet('how-to/move-in-and-out', 'from-dump')), 'Defaults.V1_7', fixed);
+    const program = edited(inStore(snippet('how-to/move-in-and-out', 'from-dump')), "version: '17' }", STANDALONE);
     await endedAfter(createSite(), async (site) => {
       await deploy(site, edited(program, 'replicas: 3', 'replicas: 1') + CONNECTION);
       await expectNextWrite(site, [...rows]);

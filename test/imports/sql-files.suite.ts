@@ -62,23 +62,19 @@ const released = releasedLibrary('1.5.0');
 describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask, session }) => {
   let sandbox: Sandbox;
   let runs = 0;
-  let defaults: present.Defaults;
+
   beforeAll(async () => {
     sandbox = open();
     sandbox.write('init.sql', "CREATE USER app IDENTIFIED BY 'secret';\nGRANT ALL ON shop.* TO app;\n");
     await sandbox.start(start, reset);
   });
-  beforeEach(() => {
-    defaults = present.Defaults.V1_7;
-    return sandbox.run(reset);
-  });
+  beforeEach(() => sandbox.run(reset));
   afterAll(() => sandbox.end());
 
   /** Runs the container `migrate`. It rejects with the output if the container fails. */
   function migrate(files: Files, { Credentials, Engine, StatefulDatabase } = present): Promise<string> {
     const props = {
-      // The release has only earlier defaults.
-      defaults: StatefulDatabase === present.StatefulDatabase ? defaults : present.Defaults.V1_4,
+      ...(StatefulDatabase !== present.StatefulDatabase && { defaults: '1.4' as any }),
       credentials: Credentials.generated(),
       replicas: 1,
       storage: Size.gibibytes(10),
@@ -106,12 +102,9 @@ describe.each(SERVERS)('$engine', ({ engine, version, open, start, reset, ask, s
   test.each(foldersFor(engine === 'postgresql' ? engine : 'mysql'))(
     'a folder of $tool runs once',
     async ({ files, expected }) => {
-      for (defaults of [present.Defaults.V1_4, present.Defaults.V1_7]) {
-        await sandbox.run(reset);
-        await migrate(files);
-        await migrate(files);
-        expect(await done()).toBe(expected);
-      }
+      await migrate(files);
+      await migrate(files);
+      expect(await done()).toBe(expected);
     },
   );
 

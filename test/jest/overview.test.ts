@@ -1,4 +1,4 @@
-import { Cron, Size, Testing } from 'cdk8s';
+import { Size, Testing } from 'cdk8s';
 import { Backups, Engine, InitialData, StatefulDatabaseProps } from '../../src';
 import { overview } from '../../src/jest';
 import { deployment, orders } from '../connections/clients';
@@ -20,10 +20,10 @@ test('a database with an application and a migration', () => {
 });
 
 test.each<[string, Partial<StatefulDatabaseProps>]>([
-  ['data 20Gi', { storage: Size.gibibytes(20) }],
-  ['work_mem=8MB', { engine: Engine.postgresql({ version: '17', parameters: { work_mem: '8MB' } }) }],
+  ['storage: 20Gi', { storage: Size.gibibytes(20) }],
+  ['work_mem: 8MB', { engine: Engine.postgresql({ version: '17', parameters: { work_mem: '8MB' } }) }],
   ['certificate', { tlsSecretName: 'certificate' }],
-  ['0 0 * * *', { backups: Backups.toClaim(backupClaim()) }],
+  ['backups.keep: 14', { backups: Backups.toClaim(backupClaim(), { keep: 14 }) }],
 ])('shows the choice %s', (text, props) => {
   expect(USUAL).not.toContain(text);
   expect(overview(manifests(props))).toContain(text);
@@ -37,27 +37,10 @@ test('has no checksum, no script, and no setting that could be a password', () =
   expect(text).not.toMatch(/hunter2|[\da-f]{8}|From cdk8s-stateful/);
 });
 
-describe('backups', () => {
-  const objectStore = { path: 'bucket/production', secretName: 'store' };
-  const backup = { schedule: Cron.daily(), claim: backupClaim(), keep: 14, objectStore };
-  const linesOf = (props: Partial<StatefulDatabaseProps>) =>
-    overview(manifests(props)).match(/(?<=^ {2}backups +)\w.*/gm);
-
-  test('have their places, and how long they stay', () => {
-    expect(linesOf({ backup })).toEqual([
-      'the newest 14 in the claim backups',
-      'all in bucket/production of the store in the Secret store, until a rule of the bucket deletes them',
-    ]);
-    expect(linesOf({ backup: { ...backup, objectStore: undefined } })).toHaveLength(1);
-  });
-
-  test('add no line to the snapshots of earlier defaults', () => {
-    expect(linesOf({ backup })).toBeNull();
-  });
-
-  test('the Job of a restore has no checksum, also in the Role that names it', () => {
-    const text = overview(manifests({ initialData: InitialData.fromBackupsInClaim(backupClaim()) }));
-    expect(text).toContain('get jobs: orders-restore-*');
-    expect(text).not.toMatch(/[\da-f]{8}/);
-  });
+test('the Job of a restore has no checksum', () => {
+  const text = overview(manifests({ initialData: InitialData.fromBackupsInClaim(backupClaim()) }));
+  expect(text).toContain('orders-restore-*');
+  expect(text).not.toMatch(/[\da-f]{8}/);
 });
+
+test('the option complete selects nothing', () => expect(overview(manifests(), { complete: true })).toBe(USUAL));

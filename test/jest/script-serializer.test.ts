@@ -20,13 +20,13 @@ describe.each([
 ])('in %s', (_form, synth) => {
   test('each script is one line, and other files stay', () => {
     const text = printed(synth());
-    expect(text).toMatch(/<script postgresql\/fixed-primary\/ready.sh [0-9a-f]{8}>/);
+    expect(text).toMatch(/<script postgresql\/failover\/patroni.sh [0-9a-f]{8}>/);
     expect(text).toMatch(/<script postgresql\/pooler\/pooler.sh [0-9a-f]{8}>/);
     expect(text).not.toMatch(/From cdk8s-stateful|set -eu|^\s*(fi|done)$/m);
     expect(text).toContain('pool_mode = transaction');
   });
 
-  test('a changed script changes its line', () => {
+  test('a changed script changes its line, and the checksum of its pod', () => {
     const code = SCRIPT_CODE as { [path: string]: string };
     const [before, original] = [printed(synth()).split('\n'), code['postgresql/pooler/pooler.sh']];
     code['postgresql/pooler/pooler.sh'] += '\n\necho one\necho two';
@@ -35,7 +35,10 @@ describe.each([
         printed(synth())
           .split('\n')
           .filter((line, index) => line !== before[index]),
-      ).toEqual([expect.stringContaining('<script postgresql/pooler/pooler.sh')]);
+      ).toEqual([
+        expect.stringContaining('cdk8s-stateful/commands'),
+        expect.stringContaining('<script postgresql/pooler/pooler.sh'),
+      ]);
     } finally {
       code['postgresql/pooler/pooler.sh'] = original;
     }

@@ -1,7 +1,7 @@
 /** The cdk8s program of a life, and its edits. */
 import { ApiObject, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import { Subject } from './subjects';
-import { Backups, Driver, Engine, PasswordOptions } from '../../src';
+import { Backups, Driver, Engine, PasswordOptions, InitialData } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { addDeployment, addServers, chartFor } from '../application/charts';
 import { PROGRAM } from '../fixture/client';
@@ -79,7 +79,7 @@ export function chartOf(subject: Subject, namespace: string, program: Program): 
     tlsSecretName: isOn('certificate') ? 'db-tls' : undefined,
     resources: { memory: { limit: Size.gibibytes(1) } },
     backups: Backups.toClaim(claim, { schedule: NEVER }),
-    restore: hasRestore ? { claim } : undefined,
+    initialData: hasRestore ? InitialData.fromBackupsInClaim(claim) : undefined,
   });
   const shop = servers.addDatabase('shop', versionsOf(program));
   shop.connect(api, { url: 'DATABASE_URL', driver: Driver.NODE });

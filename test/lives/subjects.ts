@@ -27,7 +27,7 @@ const TYPEORM = ['node', 'node_modules/typeorm/cli.js', 'migration:run', '--data
 export const SUBJECTS = {
   PostgreSQL: {
     id: 'postgresql',
-    engine: (parameters) => Engine.postgresql({ version: '17', failover: {}, parameters }),
+    engine: (parameters) => Engine.postgresql({ version: '17', parameters }),
     replicas: [2, 3],
     setting: { max_connections: '150' },
     mistake: { shared_buffers: '256Mi' },

@@ -33,10 +33,10 @@ const MAIN = blocksOf(TUTORIAL)
 const WITH_33 = MAIN.replace('cdk8s-plus-28', 'cdk8s-plus-33');
 
 function errorsOf(statements: string): string {
-  const start = `import { App, Chart, Cron, Size } from 'cdk8s';
+  const start = `import { App, Chart, Size } from 'cdk8s';
     import * as plus from 'cdk8s-plus-33';
     import type * as own from 'cdk8s-plus-28';
-    import { AnyRelease, Engine, StatefulDatabase, StatefulDatabaseProps } from 'cdk8s-stateful';
+    import { AnyRelease, Backups, Engine, StatefulDatabase, StatefulDatabaseProps } from 'cdk8s-stateful';
     const chart = new Chart(new App(), 'shop');
     const node = plus.Node.tainted(plus.NodeTaintQuery.is('dedicated', 'databases'));
     const props: StatefulDatabaseProps = {
@@ -45,7 +45,7 @@ function errorsOf(statements: string): string {
       storage: Size.gibibytes(1),
       clients: [new plus.Deployment(chart, 'api')],
       serviceAccount: new plus.ServiceAccount(chart, 'account'),
-      backup: { schedule: Cron.daily(), claim: new plus.PersistentVolumeClaim(chart, 'backups'), scheduling: { tolerate: node } },
+      backups: Backups.toClaim(new plus.PersistentVolumeClaim(chart, 'backups'), { scheduling: { tolerate: node } }),
     };
     const { workload } = new StatefulDatabase(chart, 'db', props);
     const volume = plus.Volume.fromEmptyDir(chart, 'volume', 'files');`;

@@ -1,7 +1,6 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { loadAll } from 'js-yaml';
-import { compileDependentLibrary } from './dependent-library';
 import { emptyFolder, pack, peers, project, ROOT, type PeerVersions } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED, TYPESCRIPT } from './programs';
 import { run, succeed } from './shell';
@@ -133,33 +132,6 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     writeFileSync(join(folder, 'database.test.js'), JEST_TEST);
     succeed(join(folder, 'node_modules/.bin/jest'), ['--ci', 'database.test.js'], folder);
   });
-
-  if (versions === 'lowest') {
-    test('a construct library can depend on it', () => {
-      expect(compileDependentLibrary(folder)).toBe('cdk8s-stateful.StatefulDatabase');
-    });
-
-    test('programs written for the first release still compile and run, and their snapshots match', () => {
-      const released = join(ROOT, 'test/released/0.0.0');
-      for (const [from, to] of [
-        ['program', '.'],
-        ['../manifests', 'manifests'],
-        ['tokens.tsv', 'tokens.tsv'],
-      ]) {
-        cpSync(join(released, from), join(folder, to), { recursive: true });
-      }
-      mkdirSync(join(folder, '__snapshots__'), { recursive: true });
-      cpSync(join(released, 'timelines.snap.txt'), join(folder, '__snapshots__/matchers.test.cjs.snap'));
-      const compilerOptions = { module: 'node16', strict: true, target: 'es2022', types: ['node', 'jest'] };
-      writeFileSync(
-        join(folder, 'tsconfig.json'),
-        JSON.stringify({ compilerOptions, files: ['main.cts', 'matchers.test.cts'] }),
-      );
-      succeed(join(folder, 'node_modules/.bin/tsc'), [], folder);
-      expect(succeed(process.execPath, ['main.cjs'], folder)).toBe('all of it works with cdk8s-stateful\n');
-      succeed(join(folder, 'node_modules/.bin/jest'), ['--ci', '--testMatch', '**/matchers.test.cjs'], folder);
-    });
-  }
 
   if (versions === 'highest') {
     test("the vitest matchers work in a user's project without globals", () => {

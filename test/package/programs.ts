@@ -14,14 +14,13 @@ export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 
 export const TRANSLATED = `
 const { App, Chart, Size } = require('cdk8s');
 const { Cpu, Deployment } = require('cdk8s-plus-28');
-const { Defaults, Engine, StatefulDatabase } = require('cdk8s-stateful');
+const { Engine, StatefulDatabase } = require('cdk8s-stateful');
 
 const app = new App();
 const chart = new Chart(app, 'shop');
 const resources = { cpu: { request: Cpu.millis(100) } };
 const api = new Deployment(chart, 'api', { containers: [{ image: 'shop:42', resources }] });
 const db = new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_7,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 1,
   storage: Size.gibibytes(10),

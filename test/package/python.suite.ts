@@ -20,11 +20,11 @@ test('the Python program in the documentation synthesizes the same manifest as t
   expect(readFileSync(join(folder, SYNTHESIZED), 'utf8')).toBe(expected);
 });
 
-test('a missing property is reported by name', () => {
-  writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace('V1_7', 'V1_3'));
+test('a refusal reaches the program with its remedy', () => {
+  writeFileSync(join(folder, 'mistaken.py'), PROGRAM.replace('replicas=1', 'replicas=-1'));
   const { status, stderr } = run(inside('python'), ['mistaken.py'], folder);
   expect(status).toBe(1);
-  expect(stderr).toContain('Credentials.generated()');
+  expect(stderr).toMatch(/shop\/db: .*replicas.*Write /);
 });
 
 test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken one', () => {

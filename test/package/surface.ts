@@ -1,7 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'fs';
+import { readFileSync } from 'fs';
 import { dirname, join, resolve } from 'path';
 import * as ts from 'typescript';
-import { frozenText } from '../released/frozen';
 
 const ROOT = resolve(__dirname, '../..');
 
@@ -147,15 +146,6 @@ export const RECORDED = join(__dirname, 'surface.txt');
 
 export function recordedSurface(): string[] {
   return readFileSync(RECORDED, 'utf8').trimEnd().split('\n');
-}
-
-/** The properties of stored releases that are gone, optional or of another type now. Programs read them. */
-export function changedProperties(now: readonly string[]): string[] {
-  const folder = join(ROOT, 'test/released');
-  const files = readdirSync(folder).map((release) => join(folder, release, 'surface.txt.gz'));
-  const released = new Set(files.filter(existsSync).flatMap((file) => frozenText(file).split('\n')));
-  const isProperty = (line: string): boolean => /^\S+: (?:\w+ )+\w+\??: /.test(line);
-  return [...released].filter((line) => isProperty(line) && !now.includes(line));
 }
 
 /** Differences between two versions of the public API: changes that break users, and additions. */

@@ -14,7 +14,7 @@ import { Image } from '../nodes/image';
 import { ENV, freshClone, INSTALL_COMMANDS, newProject, typeIn } from '../package/readme-project';
 import { run } from '../package/shell';
 import { patroniImageOf } from '../../src/constructs/engines/postgresql/server/patroni-copy';
-import { curlImage, defaultImage } from '../../src/constructs/toolkit/images/default-image';
+import { withRegistry } from '../../src/constructs/toolkit/images/default-image';
 
 const PROGRAM = snippet('how-to/run-on-your-platform', 'import ');
 const README_PROGRAM = snippet('README', 'import ');
@@ -66,13 +66,13 @@ async function firstOutput(): Promise<string> {
 
 beforeEach(() => {
   cluster = new Cluster({ imageOf });
-  const newest = {};
+
   cluster.load(
     'shop:42',
     HELPERS.curl.image,
-    defaultImage(newest, 'postgres:17-trixie'),
-    curlImage(newest),
-    patroniImageOf(newest, { version: '17' }),
+    withRegistry('postgres:17-trixie'),
+    withRegistry(HELPERS.curl.image),
+    patroniImageOf({ version: '17' }),
   );
 });
 
@@ -164,8 +164,8 @@ test('three servers on one node say why they wait, and open after the steps', as
 
   synthesize(
     PROGRAM.replace('replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED').replace(
-      '{ Defaults',
-      '{ AntiAffinity, Defaults',
+      '{ Engine',
+      '{ AntiAffinity, Engine',
     ),
   );
   await apply();

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { Chart, Size, Testing } from 'cdk8s';
 import { substituted } from './flux';
-import { Backups, Credentials, Defaults, Engine, StatefulDatabase } from '../../src';
+import { Backups, Credentials, Engine, StatefulDatabase } from '../../src';
 import { hideFromFlux } from '../../src/constructs/scripts/script';
 import { SCRIPT_CODE } from '../../src/constructs/scripts/script-code';
 import { SUBSTITUTE_ANNOTATION } from '../../src/manifest/annotations';
@@ -24,12 +24,11 @@ function withoutTraces(key: string, value: any): unknown {
   return typeof value === 'string' ? joinLines(value) : value;
 }
 
-test.each([Defaults.V1_3, Defaults.V1_4])("with %s, the user's variables are filled in beside scripts", (defaults) => {
+test("the user's variables are filled in beside scripts", () => {
   const synthesize = (stage: string, minor: string) => {
     const chart = new Chart(Testing.app(), 'chart', { namespace: `shop-${stage}`, labels: { stage } });
     const orders = new StatefulDatabase(chart, 'orders', {
       engine: Engine.postgresql({ version: `17.${minor}-trixie` }),
-      defaults,
       replicas: 3,
       storage: Size.gibibytes(1),
       credentials: Credentials.fromSecretName(`passwords-${stage}`),

@@ -6,7 +6,7 @@ import { CORE } from '../../src/cli/core';
 import { affectedBy } from '../../src/plan/report';
 import type { ProveOptions } from '../../src/prove';
 import { runCli } from '../cli/fake';
-import { guarded, textOf } from '../guards/program';
+import { guarded, sharedPolicies, textOf } from '../guards/program';
 import { planOf } from '../plan/manifests';
 
 export const ANNOTATION = 'cdk8s-stateful/guarantees';
@@ -25,7 +25,10 @@ export function manifests(
   lines: string,
   { guard = false, budget = 1, votes, range, keda, ...spec }: Variant = {},
 ): string {
-  const objects = guarded('shop', { guards: { order: guard } });
+  const objects = [
+    ...guarded('shop', { guards: { order: guard, installedPolicies: true } }),
+    ...(guard ? sharedPolicies() : []),
+  ];
   const set = objects.find(({ kind }) => kind === 'StatefulSet');
   Object.assign(set.spec, { podManagementPolicy: 'OrderedReady', ...spec });
   // Without this sign of a construct, the advice is YAML. construct-advice.test.ts has the advice in code.

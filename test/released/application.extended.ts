@@ -12,17 +12,18 @@ const releasedObjects = (release: string): any[] => frozenObjects(pathOf(release
 const find = (objects: any[], kind: string, name: string): any =>
   objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
 
-/** Runs the program of a release with the present code. */
-function presentObjects(release: string): any[] {
+/** Runs the program of the last release with the present code. Earlier ones declared the same database and logins. */
+function presentObjects(): any[] {
   const exported = { objects: [] };
   const load = (name: string): unknown => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
-  new Function('require', 'exports', readFileSync(pathOf(release, 'program.js.txt'), 'utf8'))(load, exported);
+  new Function('require', 'exports', readFileSync(pathOf('1.7.0', 'program.js.txt'), 'utf8'))(load, exported);
   return exported.objects;
 }
 
+const present = presentObjects();
+
 describe.each(['1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])('release %s', (release) => {
   const released = releasedObjects(release);
-  const present = presentObjects(release);
 
   test.each<[string, (objects: any[]) => unknown]>([
     [
@@ -44,19 +45,19 @@ describe.each(['1.5.0', '1.6.0', '1.7.0'])('release %s', (release) => {
   const released = releasedObjects(release);
 
   test('its annotation of properties is read', () => {
-    expect(overview(released, { complete: true })).toMatch(/^ {2}engine: postgresql\n {2}version: 17$/m);
+    expect(overview(released)).toMatch(/^ {2}engine: postgresql\n {2}version: 17$/m);
   });
 
   test('SQL files keep the names and checksums under which its databases have recorded them', () => {
     const indexOf = (objects: any[]): string => objects.find(({ data }) => data?.['.index']).data['.index'];
-    expect(indexOf(presentObjects(release))).toBe(indexOf(released));
+    expect(indexOf(present)).toBe(indexOf(released));
   });
 });
 
 test('the PVCs that have grown under 1.7.0 keep their names and sizes', () => {
   const claimsOf = (objects: any[]): any[] => objects.filter(({ kind }) => kind === 'PersistentVolumeClaim');
   expect(claimsOf(releasedObjects('1.7.0'))).toHaveLength(3);
-  expect(claimsOf(presentObjects('1.7.0'))).toEqual(claimsOf(releasedObjects('1.7.0')));
+  expect(claimsOf(present)).toEqual(claimsOf(releasedObjects('1.7.0')));
 });
 
 test('the statements of 1.7.0 about outages are read', () => {
@@ -67,7 +68,6 @@ test('the statements of 1.7.0 about outages are read', () => {
 
 describe('the record that 1.3.0 wrote of a database', () => {
   const { metadata, data } = JSON.parse(readFileSync(pathOf('1.3.0', 'record.json'), 'utf8'));
-  const present = presentObjects('1.3.0');
 
   test('keeps its owner, without which it would be garbage-collected', () => {
     const [{ kind, name }] = metadata.ownerReferences;

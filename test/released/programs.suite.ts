@@ -1,10 +1,10 @@
 /** Goal: a program of the last release still runs, its patches still fit, and it loses no client. */
 import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
+import { releasedLibrary } from '../disasters/released-library';
 import { PROGRAMS } from './comparison/programs';
 import { findRegressions } from './comparison/regressions';
-import { compareWithLastRelease, releaseOf } from './comparison/releases';
-import { synthesize, Variation } from './comparison/synthesis';
-import { Credentials } from '../../src';
+import { compareWithLastRelease, LAST } from './comparison/releases';
+import { synthesize } from './comparison/synthesis';
 import { prove } from '../../src/prove';
 import { backupClaim } from '../engines/shared/synthesized';
 import { read } from '../plan/manifests';
@@ -15,36 +15,34 @@ test.each(PROGRAMS)('$name', (program) => {
   expect(compareWithLastRelease(program, 'as written')).toEqual([]);
 });
 
-const EARLIER = [releaseOf('1.1.0'), releaseOf('1.2.0')];
+const named = (objects: any[], kind: string): any => objects.find((object) => object.kind === kind);
+const podOf = (objects: any[]): any => named(objects, 'StatefulSet').spec.template.spec;
 
-test.each<[string, Variation, RegExp]>([
+test.each<[RegExp, (objects: any[]) => unknown]>([
+  [/^order: /, (objects) => podOf(objects).containers.unshift({ name: 'first' })],
+  [/^list: envFrom/, (objects) => (podOf(objects).containers[0].envFrom = [])],
+  [/^secret: /, (objects) => podOf(objects).volumes.push({ secret: { secretName: 'generator-login-end' } })],
   [
-    'postgresql, default, with an application',
-    'two stages',
-    /^client: StatefulSet db:5432 loses Deployment production-api/,
+    /^client: StatefulSet db:5432 loses Deployment/,
+    (objects) => objects.filter(({ kind }) => kind === 'NetworkPolicy').forEach(({ spec }) => delete spec.ingress),
   ],
-  ['valkey, default, with an application', 'kustomization', /^secret: .*generator-login/],
-  ['postgresql, default, plain', 'placeholders', /^refusal: .*\$\{STAGE\}/],
-  ['etcd, default, plain', 'patches', /^order: .*\[etcd,members,patched\]/],
-  ['a client in another namespace, with an alias of the Service', 'as written', /^client: /],
-  ['a Deployment called db-accounts', 'kustomization', /^refusal: kustomize/],
-  ['a number as a parameter', 'as written', /^refusal: /],
-])('the comparison finds what 1.2.0 broke of 1.1.0: %s, %s, %s', (name, variation, expected) => {
-  const program = PROGRAMS.find((each) => each.name === name)!;
-  const [before, after] = EARLIER.map((release) => synthesize(program, release, variation));
-  if (before instanceof Error) throw before;
+])('the comparison finds %s', (expected, damage) => {
+  const program = PROGRAMS.find(({ name }) => name === 'postgresql, default, with an application')!;
+  const before = synthesize(program, LAST, 'as written') as any[];
+  const after = JSON.parse(JSON.stringify(before));
+  damage(after);
   expect(findRegressions(before, after)).toContainEqual(expect.stringMatching(expected));
 });
 
 test('prove sees two writers of one path in the manifests of 1.3.0', () => {
-  const release = releaseOf('1.3.0');
+  const { StatefulDatabase, Engine }: any = releasedLibrary('1.3.0');
   const objects = ['production', 'staging'].flatMap((namespace) => {
     const chart = new Chart(Testing.app(), 'chart', { namespace });
-    new release.library.StatefulDatabase(chart, 'db', {
-      engine: release.library.Engine.postgresql({ version: '17' }),
+    new StatefulDatabase(chart, 'db', {
+      engine: Engine.postgresql({ version: '17' }),
       replicas: 1,
       storage: Size.gibibytes(1),
-      credentials: Credentials.fromSecretName('passwords'),
+      credentialsSecretName: 'passwords',
       backup: { schedule: Cron.daily(), claim: backupClaim(), objectStore: { path: 'backups', secretName: 'store' } },
     });
     return Testing.synth(chart);

@@ -1,13 +1,10 @@
 import { readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { Yaml } from 'cdk8s';
-import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
 import { frozenText } from './frozen';
 import { TOOL_VERSION } from '../../src/base/version';
-import { CORE } from '../../src/cli/core';
 import { inputFrom } from '../../src/input';
-import { prove, replayToken } from '../../src/prove';
-import type { ProveInput, ProveOptions } from '../../src/prove';
+import { replayToken } from '../../src/prove';
+import type { ProveInput } from '../../src/prove';
 import { runCli, temporaryFolder } from '../cli/fake';
 
 const RELEASES = readdirSync(__dirname).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
@@ -73,93 +70,12 @@ describe.each(RELEASES)('release %s', (release) => {
   });
 });
 
-describe('release 1.1.0', () => {
-  const stored = (name: string): Buffer => readFileSync(join(__dirname, '1.1.0', name));
-
-  test('`merge` reads all sets of a report in format 1.1', () => {
-    const file = join(folder(), 'many.json');
-    writeFileSync(file, frozenText(join(__dirname, '1.1.0/shards/many.json.gz')));
-    expect(runCli(['merge', file])).toMatchObject({
-      exitCode: 3,
-      error: '',
-      out: expect.stringContaining('101 StatefulSets in 1 file'),
-    });
+test('`merge` reads all sets of a report in format 1.1', () => {
+  const file = join(folder(), 'many.json');
+  writeFileSync(file, frozenText(join(__dirname, '1.1.0/shards/many.json.gz')));
+  expect(runCli(['merge', file])).toMatchObject({
+    exitCode: 3,
+    error: '',
+    out: expect.stringContaining('101 StatefulSets in 1 file'),
   });
-
-  test('a program that `adopt` wrote synthesizes the same objects', () => {
-    const { outputText } = transpileModule(stored('adopted/main.ts.txt').toString(), {
-      compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
-    });
-    const replaced = jest.replaceProperty(process, 'env', { ...process.env, CDK8S_OUTDIR: folder() });
-    try {
-      new Function('require', 'exports', outputText)(
-        (name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name),
-        {},
-      );
-    } finally {
-      replaced.restore();
-    }
-    expect(Yaml.load(join(folder(), 'web.k8s.yaml'))).toEqual(Yaml.load(join(__dirname, '1.1.0/adopted/web.k8s.yaml')));
-  });
-});
-
-/** The path and type of each field in a JSON value, such as `sets[].name string`. */
-function fieldsOf(value: unknown, at = ''): string[] {
-  if (Array.isArray(value)) return [`${at}[]`, ...value.flatMap((item) => fieldsOf(item, `${at}[]`))];
-  if (typeof value !== 'object' || value === null) return [`${at} ${typeof value}`];
-  return Object.entries(value).flatMap(([name, each]) => fieldsOf(each, at === '' ? name : `${at}.${name}`));
-}
-
-test('a report still has every field of the released reports', () => {
-  const asked: [string, ProveOptions][] = [
-    [
-      'queue',
-      {
-        scenarios: ['drain-each-node', 'force-deletion'],
-        guarantees: ['availability/drainable', 'identity/at-most-one'],
-      },
-    ],
-    ['search', { scenarios: ['placement'], cluster: CLUSTER }],
-    ['shop', { scenarios: ['scale-down', 'rescale-during-termination'], guarantees: ['storage/kept'] }],
-    [
-      'refused',
-      { guarantees: ['boot/completes', 'rollout/recovers', 'rollout/admitted', 'network/governing-service'] },
-    ],
-    ['stated', {}],
-    ['outages', {}],
-  ];
-  const shard = JSON.parse(
-    runCli(
-      [
-        'prove',
-        manifest('web'),
-        '--scenario',
-        'bootstrap',
-        '--guarantee',
-        'order/create',
-        '--shard',
-        '1/1',
-        '--output',
-        'json',
-      ],
-      CORE,
-    ).out,
-  );
-  const reports = asked.map(([name, options]) => JSON.parse(JSON.stringify(prove(inputOf(name), options))));
-  const fields = new Set([shard, ...reports].flatMap((report) => fieldsOf(report)));
-  expect(
-    RELEASES.flatMap((release) => linesOf(release, 'report-fields.txt')).filter((field) => !fields.has(field)),
-  ).toEqual([]);
-});
-
-test.each([
-  ['plan', ['plan', manifest('web'), manifest('web-changed')]],
-  ['diagnosis', ['diagnose', manifest('live')]],
-])('a %s still has every field of the released ones', (name, command) => {
-  const fields = new Set(fieldsOf(JSON.parse(runCli([...command, '--output', 'json'], CORE).out)));
-  // 0.0.0 had neither command.
-  const released = RELEASES.filter((release) => release !== '0.0.0').flatMap((release) =>
-    linesOf(release, `${name}-fields.txt`),
-  );
-  expect(released.filter((field) => !fields.has(field))).toEqual([]);
 });

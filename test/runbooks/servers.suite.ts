@@ -16,8 +16,6 @@ import {
   expectNextWrite,
   objectsOf,
   rolesOf,
-  WITH_ARCHIVE,
-  RELEASE_PVCS,
 } from './production';
 import { Store } from '../continuous/store';
 import { snippet } from '../docs/manual';
@@ -216,63 +214,5 @@ describe('Upgrade to the next major version', () => {
     site.apply(objectsOf(site, before));
     await untilRelease(site, '17');
     await type(snippet('reference/engines/postgresql', 'failover-upgrade-taken-back'));
-  });
-});
-
-describe('without failover, which these runbooks require', () => {
-  const earlier = 'Defaults.V1_3, credentials: Credentials.generated(), clients: []';
-  const program = edited(WITH_ARCHIVE, 'Defaults.V1_7', earlier) + application();
-  const untilReplicated = async () => {
-    await site.cluster.settled('orders');
-    await untilAnswer(site, ['orders-1', 'orders-2'], 'SELECT count(*) FROM items', String(rows.length));
-  };
-  startWith();
-
-  test('A new database does not accept clients', async () => {
-    const claim = {
-      storageClassName: 'missing',
-      accessModes: ['ReadWriteOnce'],
-      resources: { requests: { storage: 1 } },
-    };
-    site.cluster.apply([{ kind: 'PersistentVolumeClaim', metadata: { name: 'data-orders-2' }, spec: claim }]);
-    site.apply(objectsOf(site, program));
-    await untilLogged(site, 'orders-0', 'postgresql', /Refused \(replicas-silent\)/);
-    expect(await type(snippet('how-to/earlier-defaults', 'kubectl describe'))).toContain('Pending');
-    await type(snippet('how-to/earlier-defaults', 'replicas-silent'));
-    await expectNextWrite(site, rows);
-    await type(`${RELEASE_PVCS} && kubectl delete pvc/data-orders-2 pod/orders-2`);
-  });
-
-  test('Replace a lost primary, and Rejoin a server that has diverged', async () => {
-    const { cluster } = site;
-    await untilReplicated();
-    await cluster.powerOff('orders-1');
-    await askAsApi(site, 'CREATE TABLE given_up AS SELECT 1');
-    await untilAnswer(site, 'orders-2', 'TABLE given_up', '1');
-    cluster.pod('orders-2').setCutOff(true);
-    await cluster.delete('orders-0', 0);
-    cluster.loseClaim('data-orders-0');
-    await type(snippet('how-to/recover-a-database', 'replace-claim'));
-    cluster.bringBack('orders-1');
-    await untilLogged(site, 'orders-0', 'postgresql', /Refused \(take-over-waits\)/);
-    await type(`${snippet('how-to/recover-a-database', 'take-over-postgresql')} without orders-2`);
-    await expectNextWrite(site, rows);
-
-    cluster.pod('orders-2').setCutOff(false);
-    const isRefused = async () => (await type('kubectl describe pod orders-2')).includes('(other-history)');
-    await cluster.until('the standby keeps its data', isRefused);
-    await type(snippet('how-to/recover-a-database', 'other-history'));
-    await untilReplicated();
-  });
-
-  test('All volumes are lost: replay the archive, twice', async () => {
-    await backUp(site);
-    for (let loss = 0; loss < 2; loss++) {
-      await expectNextWrite(site, rows);
-      await type(`${RELEASE_PVCS} && kubectl delete pvc,pod --selector=app.kubernetes.io/instance=orders`);
-      await untilLogged(site, 'orders-0', 'postgresql', /Refused \(data-only-in-archive\)/);
-      await type(snippet('how-to/earlier-backups', 'archive-has-data'));
-      await untilReplicated();
-    }
   });
 });

@@ -1,9 +1,9 @@
 /** Goal: under the real Argo CD, Helm and Flux's library, the guards hold, and the tools do what `plan` says of them. */
 import { join } from 'node:path';
+import { ownPolicies } from '../guards/releases';
 import { Tools } from './tools';
 import { application, applierOf, type Manifest, merged, yamlOf } from './versions';
-import { StatefulWorkloadProps } from '../../src';
-import { BOTH, guarded, sharedPolicies } from '../guards/program';
+import { guarded, sharedPolicies } from '../guards/program';
 import { Stage, startBench } from '../guards/stage';
 import { ORDER_GUARD_WAITS, pattern } from '../messages';
 import { pause } from '../nodes/processes';
@@ -17,9 +17,6 @@ beforeAll(async () => {
   tools = await Tools.start(startBench);
 });
 afterAll(() => tools.end());
-
-const installed = (namespace: string, props: StatefulWorkloadProps = {}, claim?: string): Manifest[] =>
-  guarded(namespace, { guards: { ...BOTH, installedPolicies: true }, ...props }, claim);
 const withImage = (objects: readonly Manifest[]): Manifest[] =>
   JSON.parse(JSON.stringify(objects).replace('server:1', 'server:2'));
 
@@ -106,9 +103,9 @@ describe.each(TOOLS)('$tool, in a cluster without policies', ({ tool, id, by }) 
   test('one merge moves a StatefulSet to the shared policies, restarts nothing, and never leaves its data unprotected', async () => {
     const name = `moved-${id}`;
     const apply = by(name);
-    const stage = await deploy(name, apply, guarded(name));
+    const stage = await deploy(name, apply, [...guarded(name), ...ownPolicies(name)]);
     const before = await uidsOf(stage);
-    const moved = [...sharedPolicies(), ...installed(name)];
+    const moved = [...sharedPolicies(), ...guarded(name)];
     const merge = { isDone: false };
     const applied = apply(moved)
       .then(() => pause(RELOAD))
@@ -135,7 +132,7 @@ describe.each(TOOLS)('$tool, in a cluster without policies', ({ tool, id, by }) 
     const name = `together-${id}`;
     const apply = by(name);
     const stage = await deploy(name, apply, guarded(name, { guards: {} }));
-    const merge = (): Promise<void> => apply(withImage([...sharedPolicies(), ...installed(name)]));
+    const merge = (): Promise<void> => apply(withImage([...sharedPolicies(), ...guarded(name)]));
     if (tool === 'Helm') {
       await stage.takeDown(0).then(merge);
       await stage.until('db-2 is deleted beside db-0', () => stage.deletions[0]?.otherWasDown !== undefined);
@@ -158,8 +155,8 @@ describe("with the platform's policies", () => {
     async ({ id, by }) => {
       const name = `removed-${id}`;
       const [apply, before] = [by(name), await policies()];
-      const stage = await deploy(name, apply, installed(name));
-      await expect(apply(installed(name, {}, 'store'))).rejects.toThrow('may-be-unlisted');
+      const stage = await deploy(name, apply, guarded(name));
+      await expect(apply(guarded(name, {}, 'store'))).rejects.toThrow('may-be-unlisted');
       expect(await isProtected(stage)).toBe(true);
       await apply([]);
       await stage.until('the pods are gone', () => stage.size === 0);
@@ -183,7 +180,7 @@ describe("with the platform's policies", () => {
   }
 
   test('Argo CD: a workload stays in sync under ServerSideApply, and a forced sync deletes no StatefulSet', async () => {
-    const stage = await deploy('forced', byArgoCd('forced', 'ServerSideApply=true'), installed('forced'));
+    const stage = await deploy('forced', byArgoCd('forced', 'ServerSideApply=true'), guarded('forced'));
     for (const name of ['forced', 'platform'])
       await tools.until(application(name, ''), (live) => live!.status.sync.status === 'Synced');
     const before = await uidsOf(stage);
@@ -193,9 +190,9 @@ describe("with the platform's policies", () => {
 
   test('Argo CD: the order guard holds after a forced sync of the platform', async () => {
     const apply = byArgoCd('replaced');
-    const stage = await deploy('replaced', apply, installed('replaced'));
+    const stage = await deploy('replaced', apply, guarded('replaced'));
     expect(await forceSync('platform')).toBe('Succeeded');
     await pause(RELOAD);
-    await expectHeld(stage, () => apply(withImage(installed('replaced'))));
+    await expectHeld(stage, () => apply(withImage(guarded('replaced'))));
   });
 });

@@ -84,7 +84,6 @@ function requireHostName({ scope }: Servers, name: string): void {
 }
 
 function warnOfPolicy({ props, scope }: Servers, { externalTrafficPolicy, type }: ClientServiceOptions): void {
-  if (!(props.clients ?? props.defaultDeny)) return;
   const blocks = (props.clients ?? []).flatMap((client) => addressBlockOf(client) ?? []);
   if (blocks.length === 0) {
     warn(

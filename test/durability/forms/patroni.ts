@@ -3,10 +3,14 @@
  * acknowledged write, and the last timeline. Without one, it promotes any member that has data, to a new timeline.
  * It rewinds or copies all others.
  */
-import { PGDATA, timelineOf } from './postgresql';
+
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';
 import { loseAllPods } from '../moves';
+
+const PGDATA = '/var/lib/postgresql/data/pgdata';
+
+const timelineOf = ({ data }: Server): number => data.split(/[A-Z]/).length;
 
 const SEGMENT = `${PGDATA}/pg_wal/${'0'.repeat(23)}1`;
 

@@ -4,7 +4,6 @@ import { expectWord, write } from './words';
 import { snippet } from '../../docs/manual';
 import { MARIADB } from '../../engines/mariadb/target';
 import { MYSQL } from '../../engines/mysql/target';
-import { POSTGRESQL } from '../../engines/postgresql/target';
 import { endedAfter } from '../../engines/shared/drill';
 import { VALKEY } from '../../engines/valkey/target';
 import { Fixture } from '../../fixture/fixture';
@@ -12,7 +11,6 @@ import { PODS } from '../../fixture/target';
 import { pause } from '../../nodes/processes';
 
 const ALL = [0, 1, 2];
-const SYNCHRONOUS = { synchronous_standby_names: 'ANY 1 (*)' };
 
 /** Names the step in its error. */
 async function step(title: string, run: () => Promise<void>): Promise<void> {
@@ -24,7 +22,6 @@ async function step(title: string, run: () => Promise<void>): Promise<void> {
 }
 
 test.concurrent.each([
-  { name: 'PostgreSQL', target: POSTGRESQL, options: { failover: undefined, parameters: SYNCHRONOUS } },
   { name: 'Valkey', target: VALKEY, options: { sentinel: false } },
   { name: 'MariaDB', target: MARIADB, options: { asynchronous: true } },
   { name: 'MySQL', target: MYSQL, options: { asynchronous: true } },
@@ -126,11 +123,6 @@ async function loseVolumes(name: string, database: Fixture): Promise<void> {
     cluster.copyClaim('data-shop-0', 'second-snapshot');
     cluster.bringBack('shop-0');
     await write(database, 'abandoned', ALL);
-    if (name === 'PostgreSQL') {
-      const moreLog =
-        'DO \\$\\$BEGIN FOR i IN 1..4 LOOP PERFORM pg_switch_wal(), txid_current(); COMMIT; END LOOP; END\\$\\$';
-      expect(await database.run(0, `psql -U postgres -c "${moreLog}"`)).toMatchObject({ status: 0 });
-    }
     for (const word of ['abandoned-2', 'abandoned-3']) {
       await cluster.delete('shop-0');
       await write(database, word, ALL);

@@ -3,7 +3,6 @@ import { untilRefusal } from './refusals';
 import { ETCD } from '../../engines/etcd/target';
 import { MARIADB } from '../../engines/mariadb/target';
 import { MYSQL } from '../../engines/mysql/target';
-import { POSTGRESQL } from '../../engines/postgresql/target';
 import { endedAfter } from '../../engines/shared/drill';
 import { VALKEY } from '../../engines/valkey/target';
 import { ZOOKEEPER } from '../../engines/zookeeper/target';
@@ -12,7 +11,6 @@ import { PODS } from '../../fixture/target';
 import { pause } from '../../nodes/processes';
 
 test.concurrent.each([
-  { name: 'PostgreSQL', target: POSTGRESQL, options: { failover: undefined }, refusal: 'replicas-silent' },
   { name: 'Valkey', target: VALKEY, options: { sentinel: false }, refusal: 'replicas-silent' },
   { name: 'Galera', target: MARIADB, refusal: 'members-silent' },
   { name: 'Group replication', target: MYSQL, refusal: 'members-silent' },

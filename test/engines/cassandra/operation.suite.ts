@@ -2,8 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
+import { Store } from '../../continuous/store';
+import { storeBackup, toStore } from '../shared/stored-backup';
 import { cassandraImage } from './images';
-import { CassandraOptions, Credentials, Engine, StatefulDatabaseProps, Zones } from '../../../src';
+import { CassandraOptions, Credentials, Engine, StatefulDatabaseProps, Zones, InitialData } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
@@ -15,12 +17,11 @@ import {
   inNamespace,
   inOwnZones,
   runTask,
-  startObjectStore,
   stop,
   withCluster,
 } from '../shared/drill';
 import { renew, withOpenssl } from '../shared/renewal';
-import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { backedUp, backupClaim, synthesized, fromFile } from '../shared/synthesized';
 import { AGENT_SILENT, pattern, RACK_STAYS, RANGES_REPAIRED, RESTORED_ALREADY } from '../../messages';
 
 const [FIRST, RENEWED] = withRenewal(
@@ -89,17 +90,11 @@ describe('two servers with certificates, in two zones', () => {
   const sealed = { tlsSecretName: 'certificate' };
   let cluster: Cluster;
   let objects: any[];
-  let objectStore: ReturnType<typeof startObjectStore>;
+
   beforeAll(async () => {
     cluster = new Cluster(PROPS);
-    objectStore = startObjectStore(cluster);
-    objects = inOwnZones(
-      synthesize(
-        2,
-        { ...sealed, zones: Zones.fromPodLabel(), backup: { ...backedUp().backup!, objectStore } },
-        options,
-      ),
-    );
+    new Store(cluster);
+    objects = inOwnZones(synthesize(2, { ...sealed, zones: Zones.fromPodLabel(), ...backedUp() }, options));
     await deploy(cluster, objects);
   });
   afterAll(() => cluster.end());
@@ -174,13 +169,13 @@ describe('two servers with certificates, in two zones', () => {
     expectKnownHistory(cluster, file);
     expect(await ask(cluster, 'orders-1', 'find /var/lib/cassandra -name scheduled-backup')).toBe('');
 
-    const restoring = (name: string, from = file) =>
+    const restoring = (name: string, initialData: InitialData) =>
       synthesize(
         2,
         {
           name,
           ...sealed,
-          restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined },
+          initialData,
         },
         options,
       );
@@ -188,16 +183,17 @@ describe('two servers with certificates, in two zones', () => {
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(
+    expect(await runTask(cluster, restoring('orders', fromFile('cut.tar')), 'restore')).toMatch(
       /^1: .*Refused \(backup-damaged\).*cut\.tar/,
     );
+    const stored = await storeBackup(cluster, synthesize(2, { ...sealed, backups: toStore(backupClaim()) }, options));
     cluster.loseClaim('backups');
-    expect(await runTask(cluster, restoring('orders'), 'restore')).toMatch(
+    expect(await runTask(cluster, restoring('orders', stored), 'restore')).toMatch(
       /^1: .*Refused \(restore-target-has-data\)/s,
     );
     await stop(cluster, objects);
 
-    const again = restoring('again');
+    const again = restoring('again', stored);
     await deploy(cluster, again);
     expect(await runTask(cluster, again, 'restore')).toMatch(new RegExp(`^0: .*Restored ${file}`, 's'));
     await hasAll('again-1');

@@ -25,7 +25,8 @@ function filesOf(
   });
   const files = Testing.synth(chart)
     .filter(({ kind }) => kind === 'ConfigMap')
-    .flatMap(({ data }) => Object.entries<string>(data));
+    .flatMap(({ data }) => Object.entries<string>(data))
+    .filter(([name]) => name.endsWith('.xml'));
   return Object.fromEntries(files.map(([name, text]) => [name, parse(text).clickhouse]));
 }
 

@@ -1,24 +1,17 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Store } from '../../continuous/store';
+import { storeBackup, toStore } from '../shared/stored-backup';
 import { askEtcd } from './etcdctl';
 import { etcdImage } from './images';
-import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
+import { Engine, EtcdOptions, StatefulDatabaseProps, InitialData } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
 import { pause } from '../../nodes/processes';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
-import {
-  backupsIn,
-  deploy,
-  expectKnownHistory,
-  inNamespace,
-  runTask,
-  startObjectStore,
-  stop,
-  withCluster,
-} from '../shared/drill';
+import { backupsIn, deploy, expectKnownHistory, inNamespace, runTask, stop, withCluster } from '../shared/drill';
 import { renew } from '../shared/renewal';
-import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { backedUp, backupClaim, synthesized, fromFile } from '../shared/synthesized';
 import { pattern, RESTORED_ALREADY } from '../../messages';
 
 const [FIRST, RENEWED] = withRenewal(
@@ -40,15 +33,12 @@ test.each([
   'a backup of %s (Secret: %s) is restored from %s with its users and leases, and only to a new cluster',
   (version, tlsSecretName, source) =>
     withCluster(PROPS, async (cluster) => {
-      const objectStore = source === 'the PVC' ? undefined : startObjectStore(cluster);
+      const store = source === 'the PVC' ? undefined : new Store(cluster);
       const tls = tlsSecretName
         ? '--endpoints=https://localhost:2379 --cacert=/certificates/ca.crt --cert=/certificates/tls.crt --key=/certificates/tls.key'
         : '';
       const etcdctl = (pod: string, words: string) => askEtcd(cluster, pod, `etcdctl ${tls} ${words}`);
-      const old = synthesize(
-        { tlsSecretName, backup: { ...backedUp().backup!, objectStore } },
-        { version, rootSecretName: 'root' },
-      );
+      const old = synthesize({ tlsSecretName, ...backedUp() }, { version, rootSecretName: 'root' });
       await deploy(cluster, old);
       expect(await runTask(cluster, old, 'backup')).toMatch(/^0: /);
       expect(backupsIn(cluster)).toEqual([]);
@@ -78,12 +68,12 @@ test.each([
       expectKnownHistory(cluster, file);
       await etcdctl('locks-0', '--user=shop:1234 put shop/later 1');
 
-      const restoring = (name: string, from = file) =>
+      const restoring = (name: string, initialData: InitialData) =>
         synthesize(
           {
             name,
             tlsSecretName,
-            restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined },
+            initialData,
           },
           { version },
         );
@@ -91,18 +81,22 @@ test.each([
         join(cluster.claim('backups'), 'cut.db'),
         readFileSync(join(cluster.claim('backups'), file)).subarray(0, 2000000),
       );
-      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(
+      expect(await runTask(cluster, restoring('again', fromFile('cut.db')), 'restore')).toMatch(
         /^1: .*Refused \(backup-damaged\).*cut\.db/,
       );
-      if (objectStore) cluster.loseClaim('backups');
-      await deploy(cluster, restoring('locks'));
-      expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(
+      const uploading = synthesize(
+        { tlsSecretName, backups: toStore(backupClaim()) },
+        { version, rootSecretName: 'root' },
+      );
+      const stored = store ? await storeBackup(cluster, uploading) : fromFile(file);
+      await deploy(cluster, restoring('locks', stored));
+      expect(await runTask(cluster, restoring('locks', stored), 'restore')).toMatch(
         /^1: .*Refused \(restore-target-has-data\)/s,
       );
       expect(await etcdctl('locks-1', '--user=shop:1234 get shop/later --print-value-only')).toBe('1');
       await stop(cluster, old);
 
-      const again = restoring('again');
+      const again = restoring('again', stored);
       cluster.apply(again);
       expect(await runTask(cluster, again, 'restore')).toMatch(new RegExp(`^0: .*Restored ${file}`, 's'));
       await cluster.settled('again');

@@ -4,7 +4,7 @@ import { Size } from 'cdk8s';
 import { parse } from 'yaml';
 import { synthesize, fileOf, SCRIPTS } from './manifests';
 import { warningsOf } from '../../constructs/warnings';
-import { backedUp } from '../shared/synthesized';
+import { backedUp, withScriptsInCommands } from '../shared/synthesized';
 
 const host = (ordinal: number): string => `db-${ordinal}.db-headless.shop.svc:27017`;
 
@@ -320,13 +320,11 @@ function exporterUser(
       ]),
     );
   const context = createContext({
-    // A pod of an earlier release has no files in /accounts.
-    require: modules({}),
+    require: modules({ '/accounts/admin/password': 'secret' }),
     process: {
       env: {
         DATABASE: 'db',
         HOST: 'db-1.db-headless.shop.svc',
-        PASSWORD: 'secret',
         KEY: 'c2VjcmV0',
         EXPORTER_PASSWORD: 'word',
         OPTIONS: '',
@@ -421,7 +419,7 @@ test.each<[string, readonly string[], readonly Member[], string[]]>([
   ],
   ['none, if there are no databases', ['restored'], [], ['-']],
 ])('a backup is read from the right server: %s', (_case, databases, members, chosen) => {
-  const objects = synthesize(backedUp());
+  const objects = withScriptsInCommands(synthesize(backedUp()));
   const [{ command, env }] = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec
     .containers;
   expect(env).toEqual(
@@ -455,12 +453,12 @@ test.each<[string, readonly string[], readonly Member[], string[]]>([
   expect(printed.map((line) => line.split(' ')[0])).toEqual(chosen);
 });
 
-test('the cache is half of the memory limit, but at least 0.25 GB', () => {
+test('the cache is half of the memory limit beyond 1 GiB, but at least 0.25 GB', () => {
   const cacheOf = (mebibytes: number) =>
     /cacheSizeGB: (.*)/.exec(
       fileOf(synthesize({ resources: { memory: { limit: Size.mebibytes(mebibytes) } } }), 'mongod.conf'),
     )?.[1];
-  expect([cacheOf(4096), cacheOf(256)]).toEqual(['2', '0.25']);
+  expect([cacheOf(4096), cacheOf(256)]).toEqual(['1.5', '0.25']);
 });
 
 test('with certificates, connections must be encrypted', () => {

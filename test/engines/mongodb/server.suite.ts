@@ -20,7 +20,7 @@ import {
   replaceVolumes,
   withDatabase,
 } from '../shared/steps';
-import { backedUp, backupClaim } from '../shared/synthesized';
+import { backedUp } from '../shared/synthesized';
 import { NO_MEMBER_REMOVED, pattern, RESTORED_ALREADY, STEPPED_DOWN } from '../../messages';
 
 const ODD_PASSWORDS: FixtureProps = {
@@ -95,11 +95,10 @@ describe('with odd passwords', () => {
     cluster.apply([{ kind: 'Pod', metadata: { name: 'client' }, spec: { containers } }]);
     await cluster.until('a client writes', () => cluster.pod('client').log('client').includes('3\n'));
     const answered = cluster.pod('client').log('client').match(/^\d+$/gm)!.length;
-    const backup = await backUp(database);
-    const { file } = backup;
+    const file = await backUp(database);
     await cluster.delete('client', 0);
 
-    const copy = applyCopy(database, backup);
+    const copy = applyCopy(database, file);
     const restore = (FILE = file) => cluster.run('again-restore', undefined, { FILE });
     const [half, other] = ['half.archive.gz', 'other.archive.gz'];
     const pathOf = (name: string): string => join(cluster.claim('backups'), name);
@@ -178,7 +177,7 @@ describe('with odd passwords', () => {
     });
     await cluster.delete('old', 0);
 
-    const moved = applyCopy(database, { claim: backupClaim(), file: 'old.archive.gz' }, { props: { name: 'moved' } });
+    const moved = applyCopy(database, 'old.archive.gz', { props: { name: 'moved' } });
     expect(await cluster.run('moved-restore')).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('Restored old.archive.gz.'),

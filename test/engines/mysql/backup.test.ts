@@ -15,7 +15,7 @@ test.each<[string, DatabaseEngine, string]>([
   });
   const [{ image, env }] = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec
     .containers;
-  expect(image).toBe(engine.image);
+  expect(image).toBe(`docker.io/library/${engine.image}`);
   expect(env).toEqual(
     expect.arrayContaining([
       { name: 'HOST', value: host },

@@ -93,7 +93,7 @@ CREATE USER auditor@'%' IDENTIFIED BY 'secret'; GRANT reading TO auditor@'%'; SE
   await asRoot(database, statements);
   const backup = await backUp(database);
   const copy = applyCopy(database, backup);
-  const restore = async (FILE = backup.file) => {
+  const restore = async (FILE = backup) => {
     const result = await database.cluster.run('again-restore', undefined, { FILE });
     return `${result.status}: ${outputOf(result)}`;
   };
@@ -105,7 +105,7 @@ CREATE USER auditor@'%' IDENTIFIED BY 'secret'; GRANT reading TO auditor@'%'; SE
   expect(await read(client, 't.a, HEX(b), HEX(c), v.a, f()')).toBe('7\t00FF0A\tC3BCE282ACF09F9880\t8\t5');
   expect(await read(`MYSQL_PWD=secret ${client} -h again-0.again-headless -u auditor`, 't.a')).toBe('7');
   expect(await restore()).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
-  expect(await restore((await backUp(database)).file)).toMatch(/^1: .*Refused \(restore-target-has-data\)/s);
+  expect(await restore(await backUp(database))).toMatch(/^1: .*Refused \(restore-target-has-data\)/s);
   await asRoot(database, "DROP USER auditor@'%'; DROP ROLE reading");
 }
 

@@ -58,7 +58,7 @@ test.each([
   const [{ args }] = containersOf(
     synthesize(Engine[name]({ version, asynchronous, configuration: { init_connect: 'DO "$(POD_NAME) $$"' } })),
   );
-  expect(args.at(-1)).toMatch(/init_connect=DO "\$\$\(POD_NAME\) \$\$\$"$/);
+  expect(args.at(-1)).toMatch(/init_connect=.*; DO "\$\$\(POD_NAME\) \$\$\$"$/);
 });
 
 test.each([

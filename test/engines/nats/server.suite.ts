@@ -1,5 +1,6 @@
 import { writeFileSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
+import { Store } from '../../continuous/store';
 import { NATS_CLIENT } from './images';
 import { NATS } from './target';
 import { snippet } from '../../docs/manual';
@@ -8,10 +9,10 @@ import { Fixture, FixtureProps } from '../../fixture/fixture';
 import { survives } from '../../fixture/judge';
 import { ENCRYPTED } from '../../fixture/program';
 import { hostOf, PODS } from '../../fixture/target';
-import { backupsIn, expectKnownHistory, runTask, startObjectStore } from '../shared/drill';
+import { backupsIn, runTask } from '../shared/drill';
 import { httpGet } from '../shared/exporter';
 import { applyCopy, askClient, OWN_CREDENTIALS, withDatabase } from '../shared/steps';
-import { toStore } from '../shared/stored-backup';
+import { toStore, storeBackup } from '../shared/stored-backup';
 import { backupClaim } from '../shared/synthesized';
 import { ACCOUNTS_UNDECLARED, pattern, RESTORED_ALREADY } from '../../messages';
 
@@ -168,33 +169,35 @@ test.each([
   ['without certificates', {}],
   ['with certificates', ENCRYPTED],
 ])('%s, a backup is restored from an object store, but only once', (_, encryption) =>
-  withDatabase(NATS, combine(ODD_NAMES, encryption, { props: { backup: toStore() } }), async (database) => {
-    const { cluster } = database;
-    const objectStore = startObjectStore(cluster);
-    expect(await cluster.run('shop-backup')).toMatchObject({ status: 0 });
-    await ask(database, ADD_ORDERS);
-    await ask(database, 'nats consumer add ORDERS clerk --pull --defaults');
-    await ask(database, 'nats publish --jetstream orders first');
-    await ask(database, 'nats stream add CACHE --subjects=cache --storage=memory --defaults');
-    await ask(database, 'nats kv add settings && nats kv put settings colour blue', SHARED);
-    writeFileSync(join(cluster.claim('backups'), 'shop-2-20260102T030000Z.tar'), 'of another database');
-    expect(await cluster.run('shop-backup')).toMatchObject({ status: 0 });
-    const [file] = backupsIn(cluster);
-    expectKnownHistory(cluster, file);
-    expect((await cluster.exec('s3', 's3', ['ls', '/tmp/bucket/production'])).stdout).toBe(`${file}\n`);
+  withDatabase(
+    NATS,
+    combine(ODD_NAMES, encryption, { props: { backups: toStore(backupClaim()) } }),
+    async (database) => {
+      const { cluster } = database;
+      new Store(cluster);
+      await cluster.type('kubectl rollout status deployment/store');
+      expect(await cluster.run('shop-backup')).toMatchObject({ status: 0 });
+      await ask(database, ADD_ORDERS);
+      await ask(database, 'nats consumer add ORDERS clerk --pull --defaults');
+      await ask(database, 'nats publish --jetstream orders first');
+      await ask(database, 'nats stream add CACHE --subjects=cache --storage=memory --defaults');
+      await ask(database, 'nats kv add settings && nats kv put settings colour blue', SHARED);
+      writeFileSync(join(cluster.claim('backups'), 'shop-2-20260102T030000Z.tar'), 'of another database');
+      const initialData = await storeBackup(cluster, database.objects);
+      expect(backupsIn(cluster)).toEqual([]);
+      expect(readdirSync(cluster.claim('backups'))).toContain('shop-2-20260102T030000Z.tar');
 
-    cluster.loseClaim('backups');
-    const restore = { claim: backupClaim(), file, objectStore };
-    expect(await runTask(cluster, database.synthesize({ props: { restore } }), 'restore')).toMatch(
-      /^1: .*Refused \(restore-target-has-data\)/s,
-    );
-    const copy = applyCopy(database, restore, { props: { replicas: 3 }, options: { databases: [] } });
-    await copy.settled();
-    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^1: .*${ACCOUNTS_UNDECLARED} shop\.`);
-    await copy.deploy({ options: { databases: DATABASES } });
-    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*Restored shop-/s);
-    expect(await ask(copy, 'nats consumer next ORDERS clerk --raw')).toBe('first');
-    expect(await ask(copy, 'nats kv get settings colour --raw', SHARED)).toBe('blue');
-    expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
-  }),
+      expect(await runTask(cluster, database.synthesize({ props: { initialData } }), 'restore')).toMatch(
+        /^1: .*Refused \(restore-target-has-data\)/s,
+      );
+      const copy = applyCopy(database, initialData, { props: { replicas: 3 }, options: { databases: [] } });
+      await copy.settled();
+      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^1: .*${ACCOUNTS_UNDECLARED} shop\.`);
+      await copy.deploy({ options: { databases: DATABASES } });
+      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*Restored shop-/s);
+      expect(await ask(copy, 'nats consumer next ORDERS clerk --raw')).toBe('first');
+      expect(await ask(copy, 'nats kv get settings colour --raw', SHARED)).toBe('blue');
+      expect(await runTask(cluster, copy.objects, 'restore')).toMatch(pattern`^0: .*${RESTORED_ALREADY}`);
+    },
+  ),
 );

@@ -18,15 +18,7 @@ import { Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
 import { pause } from '../../nodes/processes';
 import { commandsOfRefusal } from '../../refusals/advice';
-import { withDatabase } from '../shared/steps';
-import {
-  AWAITS_BACKUP,
-  CANNOT_CATCH_UP,
-  DUMP_GIVES_WAY,
-  DUMP_WAITS,
-  KEEPS_DATA_UNTIL_COPIED,
-  REPLACES_DATA,
-} from '../../messages';
+import { AWAITS_BACKUP, DUMP_GIVES_WAY, DUMP_WAITS, KEEPS_DATA_UNTIL_COPIED, REPLACES_DATA } from '../../messages';
 
 /** Each segment has 16 MiB. `wal_keep_size` holds 6 of them, and a slot 21. */
 async function skipSegments({ cluster }: Fixture, primary: string, count: number): Promise<void> {
@@ -119,23 +111,6 @@ const REMOVED_MEMBERS: Disaster = {
   },
 };
 
-const BEHIND_FIXED_PRIMARY: Disaster = {
-  name: 'standbys miss WAL and a restart of the primary, and copy it with and without room',
-  cause: async ({ database, database: { cluster } }) => {
-    await cluster.powerOff('shop-1', 'shop-2');
-    await skipSegments(database, 'shop-0', 10);
-    await cluster.delete('shop-0');
-    const grow = cluster.fillClaim('data-shop-2', 0.02);
-    cluster.bringBack('shop-1', 'shop-2');
-    for (const standby of ['shop-1', 'shop-2']) {
-      await cluster.until(`${standby} copies`, () =>
-        serverLog(database, standby).includes(`${CANNOT_CATCH_UP} shop-0`),
-      );
-    }
-    grow();
-  },
-};
-
 const migrating = (statement: string): Edit => ({
   declare: (servers) => {
     const shop = servers.addDatabase('shop');
@@ -218,26 +193,6 @@ testBusy(POSTGRESQL, 'three servers', small(), [
   FULL_VOLUME,
   REMOVED_MEMBERS,
 ]);
-testBusy(POSTGRESQL, 'without failover', small({ options: { failover: undefined } }), [BEHIND_FIXED_PRIMARY]);
-test('without failover, a standby keeps the writes that a snapshot of the primary lacks, also if its WAL is gone', () =>
-  withDatabase(POSTGRESQL, small({ options: { failover: undefined } }), async (database) => {
-    const { cluster } = database;
-    await cluster.powerOff('shop-1');
-    cluster.pod('shop-0').setFrozen(true);
-    cluster.copyClaim('data-shop-0', 'snapshot');
-    cluster.pod('shop-0').setFrozen(false);
-    await ask(cluster, 'shop-0', 'CREATE TABLE latest AS SELECT 42');
-    await database.ask(2, "psql -c 'TABLE latest'");
-    await cluster.powerOff('shop-0', 'shop-2');
-    cluster.loseClaim('data-shop-0');
-    cluster.copyClaim('snapshot', 'data-shop-0');
-    cluster.bringBack('shop-0', 'shop-1');
-    await database.ask(0, `rm -f "$PGDATA.unchecked"; psql -c 'SELECT 1'`);
-    await skipSegments(database, 'shop-0', 10);
-    cluster.bringBack('shop-2');
-    await database.ask(2, 'grep other-history /dev/termination-log');
-    expect(await ask(cluster, 'shop-2', 'TABLE latest')).toBe('42');
-  }));
 testBusy(POSTGRESQL, 'standalone', small({ options: { standalone: true }, props: { replicas: 1 } }), [
   RECYCLED_WAL,
   REPORTS_FULL_VOLUME,

@@ -1,9 +1,10 @@
 /** Goal: parameters of which nothing warns leave accounts, dumps, restores and failover working, however harsh. */
+import { STANDALONE } from './variants';
 import { harshParameters, LIST_SETTINGS, MILD_SESSION } from './harsh-parameters';
 import { ask } from './sql';
 import { POSTGRESQL } from './target';
 import { LogicalDatabase, StatefulDatabase } from '../../../src';
-import { Edit } from '../../fixture/example';
+import { Edit, combine } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
 import { awaitMigration, testHarshDatabase } from '../shared/harsh';
 import { backedUp } from '../shared/synthesized';
@@ -53,6 +54,6 @@ describe('with failover', () => {
   testHarshDatabase(() => new Fixture(target, { props }), { start, application, findPrimary });
 });
 
-describe('with a fixed primary', () => {
-  testHarshDatabase(() => new Fixture(target, { props, options: { failover: undefined } }), { start, application });
+describe('standalone', () => {
+  testHarshDatabase(() => new Fixture(target, combine({ props }, STANDALONE)), { start, application });
 });

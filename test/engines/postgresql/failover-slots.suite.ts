@@ -26,7 +26,6 @@ async function expectAlerts(database: Fixture, firing: string[]): Promise<void> 
 test.concurrent.each<[string, Edit['options']]>([
   ['with failover', {}],
   ['standalone', { standalone: true }],
-  ['with a fixed primary', { failover: undefined }],
 ])('%s', (_, mode) => {
   const edit: Edit = {
     props: { replicas: 1, metrics: true, storage: Size.gibibytes(1) },

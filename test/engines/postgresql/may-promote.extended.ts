@@ -13,7 +13,7 @@ test.each([
   [4, false],
   [100, true],
 ])('a server with %d MiB free may be promoted: %s', (free, mayPromote) => {
-  const engine = Engine.postgresql({ version: '17', failover: {} });
+  const engine = Engine.postgresql({ version: '17' });
   const objects = synthesized({
     name: 'db',
     engine,

@@ -1,7 +1,7 @@
 /** Three servers that have one node: what `diagnose` says, and that its advice opens the database. */
 import { Node, NodeLabelQuery } from 'cdk8s-plus-28';
 import { POSTGRESQL } from './target';
-import { FIXED_PRIMARY } from './variants';
+
 import { untilLogged } from './waits';
 import { AntiAffinity } from '../../../src';
 import { diagnosisText } from '../../../src/report/diagnose/text';
@@ -14,7 +14,7 @@ let database: Fixture;
 afterEach(() => database?.end());
 
 test('diagnose names the nodes first, and its line lets the application start', async () => {
-  database = new Fixture(POSTGRESQL, FIXED_PRIMARY);
+  database = new Fixture(POSTGRESQL);
   const { cluster } = database;
   const node = cluster.kubectl(['get', 'nodes', '--output=jsonpath={.items[0].metadata.name}']);
   database.keep({

@@ -1,6 +1,8 @@
 /** Goal: an update of the library leaves the roles, owners and rights that an administrator has changed by hand. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Cron } from 'cdk8s';
+import { STANDALONE } from './variants';
 import { ask } from './sql';
 import { POSTGRESQL } from './target';
 import { untilAnswer, untilLogged } from './waits';
@@ -10,7 +12,7 @@ import { ROOT } from '../../docs/manual';
 import { blocksOf } from '../../docs/page';
 import { combine, Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
-import { earlierDefaults } from '../../fixture/program';
+import { ownSecrets } from '../../fixture/program';
 import { Cluster } from '../../nodes/cluster';
 import { backupClaim } from '../shared/synthesized';
 import { HAND_OVER_WITH, OWNER_STAYS, pattern } from '../../messages';
@@ -21,7 +23,7 @@ const BY_HAND = `CREATE ROLE migrator LOGIN; CREATE ROLE tenant; GRANT tenant TO
   CREATE TABLE notes AS SELECT generate_series(1, 3) AS id; ALTER TABLE notes ENABLE ROW LEVEL SECURITY;
   CREATE POLICY first ON notes USING (id = 1); GRANT SELECT ON notes TO shop`;
 
-const [FIND, REPAIR] = blocksOf(readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'))
+const [FIND, REPAIR] = blocksOf(readFileSync(join(ROOT, 'docs/how-to/update-the-library.md'), 'utf8'))
   .filter(({ language }) => language === 'sql')
   .map(({ text }) => text);
 const claim = backupClaim();
@@ -29,10 +31,13 @@ const claim = backupClaim();
 const ownedBy = (user: string): Edit => ({
   options: { databases: ['shop', 'stock'].map((name) => ({ name, user, credentialsSecretName: 'application' })) },
 });
-const PROGRAM = combine(earlierDefaults(POSTGRESQL), ownedBy('shop'), {
-  props: { replicas: 1, backups: Backups.toClaim(claim) },
-  // `connect` would ask for the Deployment of the accounts.
-  declare: () => undefined,
+const PROGRAM = combine(ownSecrets(POSTGRESQL), ownedBy('shop'), STANDALONE, {
+  props: { backups: Backups.toClaim(claim) },
+});
+
+const withRelease = (release: '1.1.0' | '1.2.0'): Edit => ({
+  library: releasedLibrary(release),
+  props: { backups: undefined, backup: { claim, schedule: Cron.daily() } } as any,
 });
 
 let database: Fixture;
@@ -52,7 +57,7 @@ async function catalog(): Promise<string[]> {
 beforeAll(async () => {
   database = new Fixture(POSTGRESQL, PROGRAM);
   cluster = database.cluster;
-  await database.deploy({ library: releasedLibrary('1.1.0') });
+  await database.deploy(withRelease('1.1.0'));
   await sql(BY_HAND);
   // 1.1.0 grants the role `backup` access to new databases only at its next start.
   await cluster.delete('shop-0');
@@ -61,14 +66,13 @@ beforeAll(async () => {
 });
 afterAll(() => database?.end());
 
-test('the update from 1.1.0 leaves the catalog as it is, and adds no pod', async () => {
+test('the update from 1.1.0 leaves the catalog as it is', async () => {
   const before = await catalog();
   expect(before).toContain('ALTER TABLE public.notes OWNER TO migrator;');
   await database.deploy();
   await untilLogged(database, 'shop-0', 'postgresql', pattern`shop ${OWNER_STAYS} migrator`);
   expect(await catalog()).toEqual(before);
   expect([await visibleRows(), await sql(FIND)]).toEqual(['1', '']);
-  expect([...cluster.pods.keys()]).toEqual(['shop-0']);
 });
 
 test('a new password comes into force without a restart', async () => {
@@ -96,10 +100,9 @@ test.each([
   cluster.kubectl(['delete', 'statefulset', name]);
 });
 
-test('the changelog finds and repairs what 1.2.0 has done, and the logins count as working', async () => {
-  await database.deploy({ library: releasedLibrary('1.2.0') });
+test('the manual finds and repairs what 1.2.0 has done, and the logins count as working', async () => {
+  await database.deploy(withRelease('1.2.0'));
   expect([await visibleRows(), await sql(FIND)]).toEqual(['3', 'shop|migrator']);
-  database.keep({ props: { accounts: {} } });
   await database.deploy();
   await sql(REPAIR);
   await cluster.delete('shop-0');

@@ -1,5 +1,7 @@
+import { join } from 'node:path';
 import { spawnSync } from 'node:child_process';
 import { Size, Testing, Yaml } from 'cdk8s';
+import { frozenObjects } from '../../released/frozen';
 import { Credentials, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { prove } from '../../../src/prove';
@@ -8,6 +10,7 @@ import { read } from '../../prove/manifests';
 
 /** The manifests of `failover`. failover.suite.ts runs them. */
 const FAILOVER = { failover: {} };
+const OFFICIAL = 'docker.io/library/postgres:17-trixie';
 const OWN_IMAGE = { failover: { image: 'example.com/patroni:17' } };
 
 function synth(options: Partial<PostgresqlOptions> = FAILOVER, props: Partial<StatefulDatabaseProps> = {}): any[] {
@@ -39,8 +42,8 @@ test('the set keeps its claims, its selector and its data folder', () => {
   expect(with_).toEqual(without);
 });
 
-test('a pod without failover finds its files if the ConfigMap changes before it stops, and refuses to start again', () => {
-  const [without, with_] = [synth({}), synth()].map(
+test('a pod of a fixed primary finds its files if the ConfigMap changes before it stops, and refuses to start again', () => {
+  const [without, with_] = [frozenObjects(join(__dirname, 'testdata/released-1.7.0.yaml.gz')), synth()].map(
     (objects) => find(objects, 'ConfigMap', 'orders-configuration').data,
   );
   expect(Object.keys(without).filter((name) => !(name in with_))).toEqual(['take-over.sh']);
@@ -80,8 +83,8 @@ test.each(['postgres:17', 'docker.io/library/postgres:17-trixie', ''])('the imag
 );
 
 test.each([
-  [{}, ['percona/percona-distribution-postgresql:17.12.1-4', 'postgres:17-trixie', 'postgres:17-trixie']],
-  [{ patroniImage: 'mirror' }, ['mirror', 'postgres:17-trixie', 'postgres:17-trixie']],
+  [{}, ['docker.io/percona/percona-distribution-postgresql:17.12.1-4', OFFICIAL, OFFICIAL]],
+  [{ patroniImage: 'mirror' }, ['mirror', OFFICIAL, OFFICIAL]],
   [{ image: 'own' }, ['own', 'own']],
 ])('failover %j has the images %j', (failover, images) => {
   const { initContainers, containers } = find(synth({ failover }), 'StatefulSet').spec.template.spec;
@@ -115,22 +118,21 @@ describe('plan', () => {
     found
       .flatMap(({ details }) => details.flatMap((each) => each.commands ?? []))
       .filter((line) => line.startsWith('kubectl'));
-  const STOP = ['statefulset orders --cascade=orphan', 'pod orders-0', 'pod orders-1', 'pod orders-2'].map(
-    (what) => `kubectl delete ${what}`,
-  );
+  const [STANDALONE, ONE] = [{ standalone: true }, { replicas: 1 }];
+  const STOP = ['statefulset orders --cascade=orphan', 'pod orders-0'].map((what) => `kubectl delete ${what}`);
 
   test.each([
     ['refused', {}],
     ['accepted', { podManagementPolicy: kplus.PodManagementPolicy.PARALLEL }],
   ])('stops all servers before failover is added, if the update is %s', (_, props) => {
-    const found = consequences(synth({}, props), synth());
+    const found = consequences(synth(STANDALONE, { ...ONE, ...props }), synth(FAILOVER, ONE));
     expect(found).toContainEqual(expect.objectContaining({ rule: 'failover', fails: true }));
     expect(found.map(({ rule }) => rule)).not.toContain('rollout');
     expect(commands(found)).toEqual(STOP);
   });
 
   test('has no commands that remove failover', () => {
-    const found = consequences(synth(), synth({}));
+    const found = consequences(synth(FAILOVER, ONE), synth(STANDALONE, ONE));
     expect(found).toContainEqual(expect.objectContaining({ rule: 'failover', fails: true }));
     expect(commands(found)).toEqual([]);
   });
@@ -160,5 +162,5 @@ describe('plan', () => {
   test('rolls a new image, and warns that its tag shows no C library', () =>
     expect(
       consequences(synth(), synth({ failover: { image: 'example.com/patroni:17.1' } })).map(({ rule }) => rule),
-    ).toEqual(['collation', 'rollout']));
+    ).toEqual(['collation', 'platform', 'rollout']));
 });

@@ -1,14 +1,13 @@
-/** Goal: each release starts with limited logins, and the scripts of a fixed primary do what Patroni does otherwise. */
+/** Goal: each release starts with limited logins, and the scripts of a standalone server do what Patroni does otherwise. */
 import { RELEASES } from './images';
 import { ask, execute } from './sql';
 import { POSTGRESQL } from './target';
-import { FIXED_PRIMARY } from './variants';
-import { untilAnswer, untilStreaming } from './waits';
+import { STANDALONE } from './variants';
+import { untilAnswer } from './waits';
 import { Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
 import { survives } from '../../fixture/judge';
 import { readSecret } from '../../fixture/secrets';
-import { hostOf } from '../../fixture/target';
 import { Cluster } from '../../nodes/cluster';
 import { pause } from '../../nodes/processes';
 import { metrics } from '../shared/exporter';
@@ -61,9 +60,8 @@ describe.each(RELEASES)('PostgreSQL %s', (version) => {
   });
 });
 
-describe('without failover', () => {
-  startWith(FIXED_PRIMARY);
-  beforeEach(() => untilStreaming(database));
+describe('standalone', () => {
+  startWith(STANDALONE);
 
   test('an orphan that fails ends no session, and is reaped', async () => {
     // A crash of any backend resets the statistics, also where the container does not restart.
@@ -77,31 +75,6 @@ describe('without failover', () => {
     expect(stdout).not.toMatch(/\) Z 1 /);
   });
 
-  test('a standby follows a new primary while DNS still has the old address', async () => {
-    const { address } = cluster.pod('shop-0');
-    const correct = cluster.pod('shop-1').misdirect(hostOf('shop-0'), address);
-    await cluster.delete('shop-0');
-    await untilStreaming(database);
-    expect(cluster.pod('shop-0').address).not.toBe(address);
-    expect(cluster.pod('shop-1').restarts).toBe(0);
-    correct();
-  });
-
-  test('a primary that is killed starts in spite of its lock files', () =>
-    survives(database, 'without failover: kill -9 of the leader', () => database.kill(0)));
-
-  test('settings that standbys depend on can be raised and lowered again', () =>
-    survives(database, 'without failover: two rolling updates', async () => {
-      const parameters = {
-        max_connections: '200',
-        max_worker_processes: '16',
-        max_wal_senders: '12',
-        max_prepared_transactions: '20',
-        max_locks_per_transaction: '128',
-      };
-      await database.deploy({ options: { parameters } });
-      await untilAnswer(database, 'shop-0', 'SHOW max_connections', '200');
-      await database.deploy();
-      await untilAnswer(database, 'shop-0', 'SHOW max_connections', '100');
-    }));
+  test('a server that is killed starts in spite of its lock files', () =>
+    survives(database, 'standalone: kill -9 of the leader', () => database.kill(0)));
 });

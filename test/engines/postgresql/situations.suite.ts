@@ -4,24 +4,18 @@ import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { ask, CREDENTIALS } from './sql';
 import { POSTGRESQL } from './target';
-import { FIXED_PRIMARY, ONE_SERVER, TWO_SERVERS } from './variants';
-import { untilAnswer, untilLogged, untilStreaming } from './waits';
+import { ONE_SERVER, STANDALONE, TWO_SERVERS } from './variants';
+import { untilAnswer, untilLogged } from './waits';
 import * as kplus from '../../../src/constructs/kplus';
 import { awaitJob } from '../../drill/jobs';
-import { combine } from '../../fixture/example';
 import { Fixture, FixtureProps } from '../../fixture/fixture';
-import { earlierDefaults, ENCRYPTED } from '../../fixture/program';
+import { ownSecrets, ENCRYPTED } from '../../fixture/program';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
-import { frozenObjects } from '../../released/frozen';
 import { recordingArguments } from '../shared/arguments';
-import { authority } from '../shared/authority';
 import { backupsIn } from '../shared/drill';
-import { RELEASES } from '../shared/releases';
-import { backedUp, backupClaim } from '../shared/synthesized';
+import { backedUp, fromFile } from '../shared/synthesized';
 import { INIT_FILES_IGNORED, pattern } from '../../messages';
-
-const FIXED_PAIR = combine(FIXED_PRIMARY, TWO_SERVERS);
 
 let database: Fixture;
 let cluster: Cluster;
@@ -40,7 +34,7 @@ const sql = (statement: string) => ask(cluster, database.pods[0], statement, 'sh
 
 test.each([
   ['with', TWO_SERVERS],
-  ['without', FIXED_PAIR],
+  ['without', STANDALONE],
 ])('%s failover, the settings follow the limits, and 40 busy clients crash and restart nothing', async (_, edit) => {
   const resources = { cpu: { limit: kplus.Cpu.millis(250) }, memory: { limit: Size.gibibytes(1) } };
   await create(edit).start({ props: { resources } });
@@ -53,21 +47,6 @@ test.each([
   expect(database.runs).toEqual(runs);
   const events = cluster.kubectl(['get', 'events', '--field-selector=reason=Unhealthy,involvedObject.name=shop-0']);
   expect(events).not.toMatch(/(Liveness|Readiness).*timed out/);
-});
-
-test('with a synchronous standby, writes wait for the standby, even while another one is being copied', async () => {
-  await create(FIXED_PAIR).start({ options: { parameters: { synchronous_standby_names: 'ANY 1 (*)' } } });
-  expect(await database.asApplication("psql -c 'CREATE TABLE t (id int)'")).toMatchObject({ status: 0 });
-  const disconnect = () => sql('SELECT pg_terminate_backend(pid) FROM pg_stat_replication');
-  cluster.pod('shop-1').setFrozen(true);
-  await disconnect();
-  const copying = database.run(0, 'pg_basebackup -d "$PRIMARY_CONNECTION" -D /tmp/copy -c fast --max-rate=1M');
-  const streaming = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'";
-  await untilAnswer(database, 'shop-0', streaming, 'pg_basebackup');
-  // The write is not acknowledged: `timeout` ends it with status 124.
-  expect(await database.asApplication("timeout 5 psql -c 'INSERT INTO t VALUES (1)'")).toMatchObject({ status: 124 });
-  await disconnect();
-  await copying;
 });
 
 test('parallel maintenance gets the shared memory that it needs', async () => {
@@ -88,24 +67,14 @@ test('the write-ahead log stays small on a small claim', async () => {
   expect(Number(await sql('CHECKPOINT; SELECT sum(size) / 2 ^ 20 FROM pg_ls_waldir()'))).toBeLessThan(200);
 });
 
-test('a standby that waits for the primary ends on SIGTERM', async () => {
-  await create(FIXED_PAIR).start();
-  cluster.pod('shop-0').setCutOff(true);
-  await cluster.delete('shop-1');
-  cluster.loseClaim('data-shop-1');
-  await untilLogged(database, 'shop-1', 'prepare', /Waiting for/);
-  // With a grace period of a day, nothing else ends it.
-  await cluster.delete('shop-1', 86_400);
-});
-
 test('files for the entry point of the image are reported, because they would not be run', async () => {
   create(ONE_SERVER, (image) => ({ ...image, build: `${image.build}; touch /docker-entrypoint-initdb.d/tables.sql` }));
   database.apply();
   await untilLogged(database, 'shop-0', 'prepare', pattern`${INIT_FILES_IGNORED}`);
 });
 
-test('a fixed primary starts, replicates and makes backups with the tools of the Alpine image', async () => {
-  create(FIXED_PAIR, (image) => ({
+test('a standalone server starts and makes backups with the tools of the Alpine image', async () => {
+  create(STANDALONE, (image) => ({
     ...image,
     packages: [...image.packages!, 'busybox'],
     users: { postgres: 70 },
@@ -113,7 +82,6 @@ test('a fixed primary starts, replicates and makes backups with the tools of the
     build: `${image.build}; mkdir -p /busybox; /usr/bin/busybox --install -s /busybox; rm -f /busybox/env`,
   }));
   await database.start({ options: { version: '15-alpine' }, props: backedUp() });
-  await untilStreaming(database);
   expect(await cluster.run('shop-backup')).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Wrote shop-/) });
 });
 
@@ -130,8 +98,8 @@ test.each([
   await untilAnswer(database, 'shop-0', "SELECT has_database_privilege('backup', 'other', 'CONNECT')", 't');
   expect(await cluster.run('shop-backup')).toMatchObject({ status: 0 });
 
-  const restore = { claim: backupClaim(), file: backupsIn(cluster)[0] };
-  const again = new Fixture(POSTGRESQL, { cluster, options: { version: to }, props: { name: 'again', restore } });
+  const initialData = fromFile(backupsIn(cluster)[0]);
+  const again = new Fixture(POSTGRESQL, { cluster, options: { version: to }, props: { name: 'again', initialData } });
   await again.start(ONE_SERVER);
   await awaitJob(again, 'restore');
   const { stdout } = await again.asApplication("psql -Atc 'TABLE notes; SELECT lo_get(4711)'");
@@ -146,28 +114,8 @@ test.each([
   });
 });
 
-// test/updates recreates the pods of the releases between these two.
-const OUTERMOST = [RELEASES[0], RELEASES.at(-1)!];
-
-test.each(OUTERMOST)('the library is updated from %s, even if a pod is recreated before its turn', async (release) => {
-  const sample = { options: { version: '15' }, props: { name: 'orders', storage: Size.gibibytes(1) } };
-  create(combine(earlierDefaults(POSTGRESQL), sample));
-  await database.deploy(frozenObjects(join(__dirname, `testdata/released-${release}.yaml.gz`)));
-  await database.ask(0, "psql -U postgres -c 'CREATE TABLE t AS SELECT 42'");
-  // Before its turn, a recreated pod has the old template, but already the new files.
-  cluster.apply(database.synthesize().filter(({ kind }) => kind === 'ConfigMap'));
-  for (const pod of ['orders-0', 'orders-2']) {
-    await cluster.delete(pod);
-    await database.settled();
-  }
-  await database.deploy();
-  await untilStreaming(database);
-  expect(await ask(cluster, 'orders-2', 'TABLE t')).toBe('42');
-  await cluster.untilSucceeds('the application logs in', () => database.asApplication("psql -c ''"));
-});
-
 test('a changed script does not reach a running server, and the number of servers does', async () => {
-  await create(FIXED_PRIMARY).start(ONE_SERVER);
+  await create(ONE_SERVER).start();
   const configuration = database.synthesize().find(({ metadata }) => metadata.name === 'shop-configuration');
   cluster.apply([{ ...configuration, data: { ...configuration.data, 'ready.sh': 'exit 1' } }]);
   await database.ask(0, 'grep -x 3 /etc/postgresql-configuration/replicas');
@@ -175,43 +123,15 @@ test('a changed script does not reach a running server, and the number of server
   expect(await database.run(0, 'sh /pinned-scripts/ready.sh')).toMatchObject({ status: 0 });
 });
 
-test('with certificates, connections must be encrypted, and standbys check the host name of a fixed primary', async () => {
-  await create(FIXED_PAIR).start(ENCRYPTED);
+test('with certificates, connections must be encrypted', async () => {
+  await create(TWO_SERVERS).start(ENCRYPTED);
   await untilAnswer(database, 'shop-0', 'SELECT ssl FROM pg_stat_ssl JOIN pg_stat_replication USING (pid)', 't');
   expect((await database.asApplication("PGSSLMODE=disable psql -c ''")).stderr).toContain('no encryption');
-
-  cluster.setSecret('certificate', authority('DNS:somebody-else'));
-  await cluster.delete('shop-0');
-  await cluster.delete('shop-1');
-  cluster.loseClaim('data-shop-1');
-  await untilLogged(database, 'shop-1', 'prepare', /does not match host name/);
 });
 
-test('a standby that is cut off leaves the Service for readers, and catches up from the archive', async () => {
-  const parameters = { wal_keep_size: '0', max_wal_size: '32MB', wal_receiver_timeout: '5s', wal_sender_timeout: '5s' };
-  await create(FIXED_PRIMARY).start({ options: { archive: backupClaim(), parameters }, props: backedUp() });
-  await untilStreaming(database);
-  cluster.pod('shop-2').setCutOff(true);
-  await untilStreaming(database, 1);
-  for (let round = 0; round < 6; round++) await sql(`CREATE TABLE t${round} (); SELECT pg_switch_wal(); CHECKPOINT`);
-  await untilAnswer(database, 'shop-2', 'SELECT count(*) FROM t4', '0');
-  await cluster.until('it is not ready', () => !cluster.areReady('shop-2'));
-  cluster.pod('shop-2').setCutOff(false);
-  await database.settled();
-  await untilStreaming(database);
-  expect(cluster.pod('shop-2').restarts).toBe(0);
-
-  // If the primary is cut off instead, the standbys agree that it is down, and go on answering readers.
-  cluster.pod('shop-0').setCutOff(true);
-  const standbys = database.pods.slice(1);
-  await untilAnswer(database, standbys, "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'", '0');
-  for (const pod of standbys)
-    expect(await database.run(pod, 'sh /pinned-scripts/ready.sh')).toMatchObject({ status: 0 });
-});
-
-test('odd passwords in the Secrets of an earlier program work, and are in no arguments of psql', async () => {
+test('odd passwords in the Secrets of the user work, and are in no arguments of psql', async () => {
   const secrets = { credentials: CREDENTIALS, application: { password: 'shop\'s "word"\n' } };
-  create({ ...earlierDefaults(POSTGRESQL), secrets }, (image) => {
+  create({ ...ownSecrets(POSTGRESQL), secrets }, (image) => {
     const recording = recordingArguments(image, 'psql', '/var/lib/postgresql/data/arguments');
     // The scripts take the psql that is beside the server.
     return { ...recording, build: `${recording.build}\nln -s /usr/lib/postgresql/17/bin/postgres /recording` };

@@ -1,7 +1,7 @@
 /** The edits of the example that several suites make. */
 import { Edit } from '../../fixture/example';
 
-export const FIXED_PRIMARY: Edit = { options: { failover: undefined } };
+export const STANDALONE: Edit = { options: { standalone: true }, props: { replicas: 1 } };
 export const ONE_SERVER: Edit = { props: { replicas: 1 } };
 export const TWO_SERVERS: Edit = { props: { replicas: 2 } };
 

@@ -1,5 +1,6 @@
 import { statfsSync } from 'node:fs';
 import { Size } from 'cdk8s';
+import { Store } from '../../continuous/store';
 import { RABBITMQ_CLIENT } from './images';
 import { RABBITMQ } from './target';
 import { Credentials } from '../../../src';
@@ -239,21 +240,22 @@ test.each(['4.0', '4.3'])(
 test('definitions are restored from an object store, only to an empty cluster, and its users keep their passwords', () =>
   withDatabase(
     RABBITMQ,
-    combine(ODD_NAMES, ENCRYPTED, { props: { replicas: 1, backup: toStore() } }),
+    combine(ODD_NAMES, ENCRYPTED, { props: { replicas: 1, backups: toStore() } }),
     async (database) => {
       const { cluster } = database;
       const declare = api('queues/%2f/orders', { durable: true }, 'PUT').replace('http:', 'https:');
       await asAdmin(database, `${declare} --cacert /etc/shop-authority/ca.crt`);
       await database.ask(0, 'rabbitmqctl add_user clerk 1234');
       expect(await shownAt(cluster, 'shop-0', 25672)).toBe(readSecret(cluster, 'certificate')['tls.crt']);
-      const restore = await storeBackup(cluster, 'shop');
-      expect(await runTask(cluster, database.synthesize({ props: { restore } }), 'restore')).toMatch(
+      new Store(cluster);
+      const initialData = await storeBackup(cluster, database.objects);
+      expect(await runTask(cluster, database.synthesize({ props: { initialData } }), 'restore')).toMatch(
         /^1: .*shop has data/s,
       );
 
       cluster.setSecret('application', { password: 'changed' });
       cluster.setSecret('again', { 'password': 'another', 'erlang-cookie': 'anothercookie' });
-      const copy = applyCopy(database, restore, {
+      const copy = applyCopy(database, initialData, {
         props: { replicas: 3, credentials: Credentials.fromSecretName('again') },
       });
       expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*Restored shop-/s);

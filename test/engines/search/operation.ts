@@ -1,23 +1,16 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
-import { Credentials, DatabaseEngine, ObjectStore, StatefulDatabaseProps, Zones } from '../../../src';
+import { Store } from '../../continuous/store';
+import { BUCKET, storeBackup, toStore } from '../shared/stored-backup';
+import { Credentials, DatabaseEngine, StatefulDatabaseProps, Zones, InitialData } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { withRenewal } from '../shared/authority';
-import {
-  ask,
-  backupsIn,
-  deploy,
-  expectKnownHistory,
-  inOwnZones,
-  runTask,
-  startObjectStore,
-  stop,
-} from '../shared/drill';
+import { ask, backupsIn, deploy, expectKnownHistory, inOwnZones, runTask, stop } from '../shared/drill';
 import { metrics } from '../shared/exporter';
 import { renew } from '../shared/renewal';
-import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
+import { backedUp, backupClaim, synthesized, fromFile } from '../shared/synthesized';
 import { pattern, RESTORED_ALREADY } from '../../messages';
 
 /** OpenSearch or Elasticsearch. */
@@ -49,7 +42,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
     });
   let cluster: Cluster;
   let objects: any[];
-  let objectStore: ObjectStore;
+
   const request = (pod: string, method: string, path: string, body?: object) =>
     ask(
       cluster,
@@ -59,10 +52,8 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
 
   beforeAll(async () => {
     cluster = new Cluster({ imageOf, secrets: { search: { password: PASSWORD }, certificate: FIRST } });
-    objectStore = startObjectStore(cluster);
-    objects = inOwnZones(
-      synthesize({ metrics: true, zones: Zones.fromPodLabel(), backup: { ...backedUp().backup!, objectStore } }),
-    );
+    new Store(cluster);
+    objects = inOwnZones(synthesize({ metrics: true, zones: Zones.fromPodLabel(), ...backedUp() }));
     await deploy(cluster, objects);
   });
   afterAll(() => cluster.end());
@@ -152,26 +143,27 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
     const [file] = backupsIn(cluster);
     expectKnownHistory(cluster, file);
 
-    const restoring = (name: string, from = file) =>
+    const restoring = (name: string, initialData: InitialData) =>
       synthesize({
         name,
         replicas: 1,
-        restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined },
+        initialData,
       });
     writeFileSync(
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(
+    expect(await runTask(cluster, restoring('search', fromFile('cut.tar')), 'restore')).toMatch(
       /^1: .*Refused \(backup-damaged\).*cut\.tar/s,
     );
-    expect(await runTask(cluster, restoring('search'), 'restore')).toMatch(
+    expect(await runTask(cluster, restoring('search', fromFile(file)), 'restore')).toMatch(
       /^1: .*Refused \(restore-target-has-data\)/s,
     );
+    await storeBackup(cluster, synthesize({ backups: toStore(backupClaim()) }));
     await stop(cluster, objects);
     cluster.loseClaim('backups');
 
-    const again = restoring('again');
+    const again = restoring('again', InitialData.fromBackups(BUCKET, { file, scratchClaim: backupClaim() }));
     await deploy(cluster, again);
     expect(await runTask(cluster, again, 'restore')).toBe(
       `0: Waiting for again-client.\nRestoring ${file}.\nRestored ${file}.`,

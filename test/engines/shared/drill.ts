@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HELPERS } from '../../../src/images/helpers';
-import { ObjectStore } from '../../../src';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
 
 /** Runs a check, and then ends what it has used. */
@@ -35,7 +34,7 @@ export const ask = (cluster: Cluster, pod: string, command: string, seconds?: nu
   );
 
 /** Starts the S3 server of rclone in a pod, and creates the Secret for it. */
-export function startObjectStore(cluster: Cluster): ObjectStore {
+export function startObjectStore(cluster: Cluster): { path: string; secretName: string } {
   const command = [
     'sh',
     '-c',
@@ -73,6 +72,8 @@ export async function runTask(cluster: Cluster, objects: any[], role: string): P
   const { spec } = objects.find(
     ({ kind, metadata }) => kind.endsWith('Job') && metadata.labels['app.kubernetes.io/name'] === role,
   );
+  // The manifests need not be applied, so the cluster may lack the scripts of this task.
+  cluster.apply(objects.filter(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name.endsWith('-scripts')));
   const { status, stdout, stderr } = await cluster.run(role, (spec.jobTemplate?.spec ?? spec).template);
   return `${status}: ${stdout}${stderr}`.trim();
 }

@@ -1,7 +1,7 @@
 /** Goal: a privilege that an administrator has revoked stays revoked, until the declaration of that role changes. */
 import { Size } from 'cdk8s';
 import { backUp } from './steps';
-import { backedUp } from './synthesized';
+import { backedUp, fromFile } from './synthesized';
 import { Access, DatabaseRoleOptions } from '../../../src';
 import { releasedLibrary } from '../../disasters/released-library';
 import { Edit } from '../../fixture/example';
@@ -122,12 +122,12 @@ export function testRevocations(subject: RevocationSubject): void {
   test('nor does a restore into servers that have granted everything', async () => {
     const { cluster } = database;
     await deploy(database, subject, { ...withRoles({ passwordVersion: 2 }, 'porter'), props: backedUp() });
-    const restore = await backUp(database);
+    const initialData = fromFile(await backUp(database));
     cluster.kubectl(['delete', 'statefulset/shop', 'deployment/shop-accounts']);
     const props = { ...ONE_SERVER.props, name: 'copy' };
     database = new Fixture(subject.target, { cluster, props, heldJob: 'restore' });
     await deploy(database, subject, withRoles({ passwordVersion: 2 }));
-    const restoring = { ...withRoles({ passwordVersion: 3 }), props: { restore } };
+    const restoring = { ...withRoles({ passwordVersion: 3 }), props: { initialData } };
     database.apply(restoring);
     expect(await cluster.run('copy-restore')).toMatchObject({ status: 0 });
     await deploy(database, subject, restoring);

@@ -1,7 +1,7 @@
 /** Steps that the suites of several engines take with a `Fixture`. */
 import { endedAfter } from './drill';
-import { backupClaim } from './synthesized';
-import { Credentials, RestoreOptions } from '../../../src';
+import { fromFile } from './synthesized';
+import { Credentials, InitialData } from '../../../src';
 import { combine, Edit } from '../../fixture/example';
 import { Fixture, FixtureProps, Target } from '../../fixture/fixture';
 import { judge } from '../../fixture/judge';
@@ -46,19 +46,22 @@ export async function replaceVolumes({ cluster }: Fixture, ...pods: string[]): P
   cluster.bringBack(...pods);
 }
 
-/** Runs the backup, and returns the options that restore it. */
-export async function backUp({ cluster, name }: Fixture): Promise<RestoreOptions & { readonly file: string }> {
+/** Runs the backup, and returns the name of its file. */
+export async function backUp({ cluster, name }: Fixture): Promise<string> {
   const result = await cluster.run(`${name}-backup`);
   expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining(`Wrote ${name}-`) });
-  return { claim: backupClaim(), file: /^Wrote (.*)\.$/m.exec(result.stdout)![1] };
+  return /^Wrote (.*)\.$/m.exec(result.stdout)![1];
 }
 
 /**
  * Applies the program of a database again in its namespace, by default as `again` with one server. Only `cluster.run`
  * starts the Job of the restore, and the logins may wait for that.
+ *
+ * @param from a string is the name of a dump in the PVC
  */
-export function applyCopy({ target, props, cluster }: Fixture, restore: RestoreOptions, edit: Edit = {}): Fixture {
-  const program = combine(props, { props: { name: 'again', replicas: 1, backup: undefined, restore } }, edit);
+export function applyCopy({ target, props, cluster }: Fixture, from: InitialData | string, edit: Edit = {}): Fixture {
+  const initialData = typeof from === 'string' ? fromFile(from) : from;
+  const program = combine(props, { props: { name: 'again', replicas: 1, backups: undefined, initialData } }, edit);
   const copy = new Fixture(target, { ...program, cluster, heldJob: 'restore' });
   copy.apply();
   return copy;

@@ -1,24 +1,20 @@
-import { readdirSync } from 'node:fs';
-import { expectKnownHistory, startObjectStore } from './drill';
-import { backedUp, backupClaim } from './synthesized';
-import { BackupOptions, RestoreOptions } from '../../../src';
+/** Dumps in a bucket of the test's store. */
+import { runTask } from './drill';
+import { Backups, Bucket, InitialData } from '../../../src';
+import * as kplus from '../../../src/constructs/kplus';
+import { ADDRESS } from '../../continuous/store';
 import { Cluster } from '../../nodes/cluster';
 
-const objectStore = { path: 'bucket/production', secretName: 'store' };
+export const BUCKET = Bucket.s3({ name: 'shop-backups', secretName: 'store', ...ADDRESS });
 
-/** Backups to a claim, and from there to the store of `storeBackup`. */
-export const toStore = (): BackupOptions => ({ ...backedUp().backup!, objectStore });
+/** @param scratchClaim the backup also moves the earlier dumps in this PVC to the bucket */
+export const toStore = (scratchClaim?: kplus.IPersistentVolumeClaim): Backups =>
+  Backups.toBucket(BUCKET, { scratchClaim });
 
-/** Starts the S3 server of rclone, runs the backup of a set, and loses the claim, so that only the store has the file. */
-export async function storeBackup(cluster: Cluster, set: string): Promise<RestoreOptions> {
-  startObjectStore(cluster);
-  const { status, stdout, stderr } = await cluster.run(`${set}-backup`);
-  if (status !== 0) throw new Error(`the backup failed: ${stdout}${stderr}`);
-  const [file, ...others] = readdirSync(cluster.claim('backups')).filter(
-    (name) => !/^lost\+found$|\.history$|\.owner-/.test(name),
-  );
-  expect(others).toEqual([]);
-  expectKnownHistory(cluster, file);
-  cluster.loseClaim('backups');
-  return { claim: backupClaim(), file, objectStore };
+/** Runs the backup of manifests that have `toStore`, and returns the value that restores the oldest uploaded dump. */
+export async function storeBackup(cluster: Cluster, objects: any[]): Promise<InitialData> {
+  await cluster.type('kubectl rollout status deployment/store');
+  const output = await runTask(cluster, objects, 'backup');
+  expect(output).toMatch(/^0: Uploaded /);
+  return InitialData.fromBackups(BUCKET, { file: /Uploaded (\S+)/.exec(output)![1] });
 }

@@ -6,6 +6,7 @@ import {
   Credentials,
   ApplicationDatabase,
   LogicalDatabaseOptions,
+  InitialData,
 } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 
@@ -21,7 +22,7 @@ type Props = Omit<StatefulDatabaseProps, 'storage'> &
  */
 export function synthesized({ declared = [], ...props }: Props, application?: string): any[] {
   const chart = Testing.chart();
-  const database = new StatefulDatabase(chart, props.name, { storage: Size.gibibytes(1), ...props });
+  const database = new StatefulDatabase(chart, props.name, { storage: Size.gibibytes(1), clients: [], ...props });
   for (const { name, credentialsSecretName, ...options } of declared) {
     database.addDatabase(name, { ...options, credentials: Credentials.fromSecretName(credentialsSecretName) });
   }
@@ -44,3 +45,13 @@ export const backupClaim = (): kplus.IPersistentVolumeClaim =>
 export const backedUp = (): Pick<StatefulDatabaseProps, 'backups'> => ({
   backups: Backups.toClaim(backupClaim(), { keep: 2 }),
 });
+
+export const fromFile = (file: string): InitialData => InitialData.fromBackupsInClaim(backupClaim(), { file });
+
+/** Replaces the path of each script in a command by its text, for a test that reads or runs the command. */
+export function withScriptsInCommands(objects: any[]): any[] {
+  const files = Object.assign({}, ...objects.map(({ metadata, data }) => metadata.name.endsWith('-scripts') && data));
+  const inline = (word: string): string => files[word.replace(/^(?:\. )?\/pinned-scripts\//, '')] ?? word;
+  const isCommand = (key: string, value: unknown): value is string[] => key === 'command' && Array.isArray(value);
+  return JSON.parse(JSON.stringify(objects), (key, value) => (isCommand(key, value) ? value.map(inline) : value));
+}

@@ -86,7 +86,8 @@ function existingClaimVariants(descriptor: Descriptor): Variant[] {
 function synthesize(props: StatefulDatabaseProps, descriptor?: Descriptor): any[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
   const database = new StatefulDatabase(chart, 'db', props);
-  if (descriptor && hasLogins(descriptor)) declare(descriptor, database, SHOP).connect(deployment(chart, 'client'));
+  if (descriptor && hasLogins(descriptor))
+    declare(descriptor, database, SHOP).connect(deployment(chart, 'client', undefined, 'shop:1'));
   if (props.metrics && props.engine.applicationName === 'postgresql') {
     database.addPooler();
     database.database('shop').addMigration({ image: 'shop:1' });

@@ -1,19 +1,14 @@
 import { Size, Testing, Yaml } from 'cdk8s';
-import {
-  Credentials,
-  Defaults,
-  Engine,
-  InitialData,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-  ValkeyOptions,
-} from '../../../src';
+import { Credentials, Engine, InitialData, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { planOf } from '../../plan/manifests';
 import { synthesized } from '../shared/synthesized';
 
 /** Synthesized manifests of Valkey. server.suite.ts tests them with real servers. */
-const database = (options: Partial<ValkeyOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] =>
+const database = (
+  options: Partial<ValkeyOptions> = {},
+  props: Partial<Parameters<typeof synthesized>[0]> = {},
+): any[] =>
   synthesized({
     name: 'db',
     engine: Engine.valkey({ version: '9.1', ...options }),
@@ -35,13 +30,14 @@ test('all servers start in parallel, because a new one waits for the others', ()
   expect(spec.podManagementPolicy).toBe('Parallel');
 });
 
-test('clients find the primary through Sentinel, and a Service for reads selects all servers', () => {
+test('clients find the primary through Sentinel or the proxy, and a Service for reads selects all servers', () => {
   const services = database({}, { metrics: true }).filter(
     ({ kind, spec }) => kind === 'Service' && spec.clusterIP === undefined,
   );
   expect(services.map(({ metadata, spec }) => [metadata.name, spec.ports])).toEqual([
     ['db-sentinel', [{ name: 'sentinel', port: 26379 }]],
     ['db-read-only', [{ name: 'valkey', port: 6379 }]],
+    ['db-read-write', [{ name: 'valkey', port: 6379, targetPort: 6380 }]],
   ]);
 });
 
@@ -51,19 +47,20 @@ test('the memory limit leaves a reserve, and settings of the user override the d
     '--appendonly',
     'yes',
     '--maxmemory',
-    '768mb',
+    '409mb',
+    '--repl-backlog-size',
+    '16mb',
   ]);
   expect(containerOf(database({ configuration: { appendonly: 'no' } }), 'valkey').args).toEqual(['--appendonly', 'no']);
 });
 
 test.each([
-  [undefined, undefined, 1024, ''],
-  [undefined, 1, 256, '--maxmemory 768mb'],
-  [Defaults.V1_3, 8, 1024, '--maxmemory 6144mb'],
-  [Defaults.V1_4, 1, 128, '--maxmemory 409mb --repl-backlog-size 16mb'],
-])('with the defaults %s and a limit of %s GiB, replicas have a buffer of %d MiB', (defaults, limit, buffer, sizes) => {
+  [undefined, 1024, ''],
+  [8, 1024, '--maxmemory 3276mb --repl-backlog-size 128mb'],
+  [1, 128, '--maxmemory 409mb --repl-backlog-size 16mb'],
+])('with a limit of %s GiB, replicas have a buffer of %d MiB', (limit, buffer, sizes) => {
   const resources = limit ? { memory: { limit: Size.gibibytes(limit) } } : undefined;
-  const objects = database({}, { defaults, resources });
+  const objects = database({}, { resources });
   expect(containerOf(objects, 'valkey').args.slice(2).join(' ')).toBe(sizes);
   expect(JSON.stringify(objects)).toContain(`buffer_mib=${buffer}\\n`);
 });
@@ -93,22 +90,21 @@ test.each([
 });
 
 test.each(['7.2', '8', '8.1-alpine', '10.0.1'])('version %j is accepted', (version) => {
-  expect(containerOf(database({ version }), 'sentinel').image).toBe(`valkey/valkey:${version}`);
+  expect(containerOf(database({ version }), 'sentinel').image).toBe(`docker.io/valkey/valkey:${version}`);
 });
 
-test('a missing Secret, two replicas and an invalid backup file are refused', () => {
-  expect(() => database({}, { credentials: undefined })).toThrow("Create a Secret with the key 'password'");
+test('two replicas and an invalid backup file are refused', () => {
   expect(() => database({}, { replicas: 2 })).toThrow('2 valkey servers are no safer than 1');
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
   expect(() => database({}, { initialData: InitialData.fromBackupsInClaim(claim, { file: '../x' }) })).toThrow(
-    'the backup to restore is',
+    'the file in initialData is',
   );
 });
 
-test('with `accounts`, an entry of databases does not restart the servers', () => {
-  expect(
-    setOf(database({ databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }, { accounts: {} })).spec.template,
-  ).toEqual(setOf(database()).spec.template);
+test('a declared database does not restart the servers', () => {
+  expect(setOf(database({}, { declared: [{ name: 'shop', credentialsSecretName: 'shop' }] })).spec.template).toEqual(
+    setOf(database()).spec.template,
+  );
 });
 
 test('Redis 6.2 has no readers', () => {

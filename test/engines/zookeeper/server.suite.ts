@@ -1,4 +1,5 @@
 import { Size } from 'cdk8s';
+import { Store } from '../../continuous/store';
 import { ZOOKEEPER } from './target';
 import { combine, Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
@@ -125,7 +126,7 @@ test.each([
 ])(
   'a backup of $replicas with $version is restored from an object store with its ACLs and counters, and only to an empty ensemble',
   ({ version, ...rest }) => {
-    const edit = combine(ROOMY, { options: { version }, props: { ...rest, backup: toStore() } });
+    const edit = combine(ROOMY, { options: { version }, props: { ...rest, backups: toStore() } });
     return withDatabase(ZOOKEEPER, { ...edit, heldJob: 'restore' }, async (database) => {
       const { cluster } = database;
       cluster.enforcesPolicies = true;
@@ -139,15 +140,16 @@ test.each([
         'addauth digest shop:1234',
         'create /shop sold auth::cdrwa',
       );
-      const restore = await storeBackup(cluster, 'shop');
+      new Store(cluster);
+      const initialData = await storeBackup(cluster, database.objects);
       await run('shop-0', 'create /later');
 
-      database.apply({ props: { restore } });
+      database.apply({ props: { initialData } });
       expect(await runTask(cluster, database.objects, 'restore')).toMatch(/^1: .*Refused \(restore-target-has-data\)/s);
       await database.settled();
       expect(await run('shop-0', 'ls /')).toContain('[later, queue, shop, zookeeper]');
 
-      const copy = applyCopy(database, restore, { props: rest });
+      const copy = applyCopy(database, initialData, { props: rest });
       expect(await runTask(cluster, copy.objects, 'restore')).toMatch(/^0: .*Restored shop-/s);
       const last = `again-${rest.replicas - 1}`;
       expect(await run(last, 'ls /', 'get /shop')).toMatch(/\[queue, shop, zookeeper\].*Insufficient permission/s);

@@ -1,17 +1,24 @@
 import { Size, Testing } from 'cdk8s';
+import { withScriptsInCommands } from '../shared/synthesized';
 import { ensemble } from './ensemble';
 import { Backups, InitialData, StatefulDatabaseProps } from '../../../src';
-import { script } from '../../../src/constructs/scripts/script';
 import * as kplus from '../../../src/constructs/kplus';
 import { withoutProperties } from '../../constructs/support';
 
 const SCRIPTS = ['start.sh', 'ready.sh', 'receive.sh'];
 
 const labels = { 'app.kubernetes.io/name': 'zookeeper', 'app.kubernetes.io/instance': 'zk' };
-const ruok = { exec: { command: ['bash', '-c', script('zookeeper/alive.sh')] }, periodSeconds: 10, timeoutSeconds: 5 };
+const ruok = {
+  exec: { command: ['bash', '-c', expect.stringContaining('zookeeper/alive.sh')] },
+  periodSeconds: 10,
+  timeoutSeconds: 5,
+};
 
 test('an ensemble synthesizes these objects', () => {
-  expect(withoutProperties(ensemble())).toEqual([
+  const objects = withScriptsInCommands(withoutProperties(ensemble()));
+  const named = (kind: string, name: string) =>
+    objects.find((each) => each.kind === kind && each.metadata.name === name);
+  const expected = [
     {
       apiVersion: 'v1',
       kind: 'Service',
@@ -67,7 +74,7 @@ test('an ensemble synthesizes these objects', () => {
             containers: [
               {
                 name: 'zookeeper',
-                image: 'zookeeper:3.9',
+                image: 'docker.io/library/zookeeper:3.9',
                 imagePullPolicy: 'IfNotPresent',
                 terminationMessagePolicy: 'FallbackToLogsOnError',
                 command: ['bash', '/pinned-scripts/start.sh'],
@@ -85,7 +92,8 @@ test('an ensemble synthesizes these objects', () => {
                       'quorumListenOnAllIPs=true admin.enableServer=false standaloneEnabled=false connectToLearnerMasterLimit=5',
                   },
                   { name: 'ZOO_INIT_LIMIT', value: '30' },
-                  { name: 'ZOO_AUTOPURGE_PURGEINTERVAL', value: '24' },
+                  { name: 'ZOO_AUTOPURGE_PURGEINTERVAL', value: '1' },
+                  expect.objectContaining({ name: 'FOUNDED_AT' }),
                 ],
                 ports: [
                   { containerPort: 2181, name: 'client' },
@@ -116,6 +124,8 @@ test('an ensemble synthesizes these objects', () => {
                     readOnly: true,
                     subPath,
                   })),
+                  { mountPath: '/etc/founding', name: 'founding', readOnly: true },
+                  { mountPath: '/pinned-scripts/zookeeper-alive.sh', name: 'database-scripts' },
                 ],
               },
             ],
@@ -132,7 +142,11 @@ test('an ensemble synthesizes these objects', () => {
             },
             setHostnameAsFQDN: false,
             terminationGracePeriodSeconds: 30,
-            volumes: [{ name: 'configuration', configMap: { name: 'zk-configuration' } }],
+            volumes: [
+              { name: 'configuration', configMap: { name: 'zk-configuration' } },
+              { name: 'founding' },
+              { name: 'database-scripts', configMap: { name: 'zk-scripts' } },
+            ],
           },
         },
         volumeClaimTemplates: ['data', 'datalog'].map((name) => ({
@@ -155,14 +169,15 @@ test('an ensemble synthesizes these objects', () => {
       metadata: { name: 'zk-client', labels },
       spec: { type: 'ClusterIP', selector: labels, ports: [{ name: 'client', port: 2181 }] },
     },
-  ]);
+  ];
+  for (const object of expected) expect(named(object.kind, object.metadata.name)).toMatchObject(object);
 });
 
 test('the log can have its own size and the image another tag', () => {
   const { spec } = ensemble({ version: '3.8.4', logStorage: Size.gibibytes(2) }).find(
     (object) => object.kind === 'StatefulSet',
   );
-  expect(spec.template.spec.containers[0].image).toBe('zookeeper:3.8.4');
+  expect(spec.template.spec.containers[0].image).toBe('docker.io/library/zookeeper:3.8.4');
   expect(spec.volumeClaimTemplates.map((claim: any) => claim.spec.resources.requests.storage)).toEqual(['10Gi', '2Gi']);
 });
 

@@ -281,10 +281,9 @@ export class Patroni extends Postgresql {
     const { atStart } = this.userParameters();
     const parameters = { ...this.defaults(workload, request), ...atStart };
     // An expanded variable could break the JSON. These values come from `parametersWithVariables` instead.
-    const all = Object.entries(parameters).map(([name, value]) => [
-      name,
-      referencedNames(value).length > 0 ? '' : value,
-    ]);
+    const all = Object.entries(parameters)
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => [name, referencedNames(value).length > 0 ? '' : String(value)]);
     const shared = Object.fromEntries(all.filter(([name]) => SHARED_PARAMETERS.includes(name)));
     const [certfile, keyfile, cacert] = ['tls.crt', 'tls.key', 'ca.crt'].map((file) => `${CERTIFICATES}/${file}`);
     const replicator = {

@@ -1,7 +1,7 @@
-/** Goal: `Defaults.V1_7` has each of its effects, and no released version of the defaults has any of them. */
+/** Goal: the defaults for the images, the zones and the updates of servers have their effects. */
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { Topology } from 'cdk8s-plus-28';
-import { Backups, Bucket, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
+import { Backups, Bucket, Engine, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
 import { allContainers, podSpec } from '../../src/manifest/workloads';
 import { ENGINES } from '../engines';
 import { variantsOf } from '../engines/shared/variants';
@@ -31,8 +31,7 @@ describe('images', () => {
   test.each(ENGINES.map((descriptor) => [descriptor.name, descriptor] as const))(
     'of %s have their registry, in each mode and with all features',
     (_, descriptor) => {
-      const latest = variantsOf(descriptor).filter(({ name }) => name.endsWith('latest defaults'));
-      const images = imagesOf(latest.flatMap(({ objects }) => objects)).filter(
+      const images = imagesOf(variantsOf(descriptor).flatMap(({ objects }) => objects)).filter(
         (image) => !OF_THE_APPLICATION.test(image),
       );
       expect(images).not.toEqual([]);
@@ -48,12 +47,6 @@ describe('images', () => {
       'docker.io/library/postgres:17-trixie',
       'docker.io/library/postgres:18-trixie',
       'docker.io/percona/percona-distribution-postgresql:17.12.1-4',
-    ]);
-    expect(imagesOf(synthesize({ ...props }))).toEqual([
-      'curlimages/curl:8.23.0',
-      'percona/percona-distribution-postgresql:17.12.1-4',
-      'postgres:17-trixie',
-      'postgres:18-trixie',
     ]);
   });
 
@@ -88,7 +81,6 @@ describe('zones', () => {
     expect(spreadOf({ replicas })).toMatchObject([
       { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 1 },
     ]);
-    expect(spreadOf({ replicas })).toBeUndefined();
   });
 
   test("give way to the program's own constraints, also to none", () => {
@@ -100,21 +92,19 @@ describe('zones', () => {
 });
 
 test('with the order guard, an update waits longer than a drain between its attempts, and no pod changes', () => {
-  const guarded = specOf({ guards: { order: true } });
+  const guarded = specOf({ guards: { order: true, installedPolicies: true } });
   expect(guarded.minReadySeconds).toBe(10);
   expect(guarded.template).toEqual(specOf({}).template);
-  expect(specOf({ guards: { deletionProtection: true } }).minReadySeconds).toBeUndefined();
-  expect(specOf({ guards: { order: true } }).minReadySeconds).toBeUndefined();
+  expect(specOf({ guards: { deletionProtection: true, installedPolicies: true } }).minReadySeconds).toBeUndefined();
 });
 
-test.each<[object, Defaults, string[]]>([
-  [{}, Defaults.V1_7, ['ON']],
-  [{}, Defaults.V1_4, []],
-  [{ asynchronous: true }, Defaults.V1_7, []],
-  [{ configuration: { sql_generate_invisible_primary_key: 'OFF' } }, Defaults.V1_7, ['OFF']],
-])('MySQL with %j and the defaults %s generates primary keys: %j', (options, defaults, values) => {
-  const { args } = specOf({ defaults, engine: Engine.mysql({ version: '9.7', ...options }) }).template.spec
-    .containers[0];
+test.each<[object, string[]]>([
+  [{}, ['ON']],
+
+  [{ asynchronous: true }, []],
+  [{ configuration: { sql_generate_invisible_primary_key: 'OFF' } }, ['OFF']],
+])('MySQL with %j  generates primary keys: %j', (options, values) => {
+  const { args } = specOf({ engine: Engine.mysql({ version: '9.7', ...options }) }).template.spec.containers[0];
   expect(args.filter((arg: string) => arg.includes('invisible'))).toEqual(
     values.map((value) => `--sql_generate_invisible_primary_key=${value}`),
   );
