@@ -1,4 +1,7 @@
-/** The result of `adopt` for a terminal: the construct, what is open, the steps, and what stays behind. */
+/**
+ * The result of `adopt` for a terminal: what is open, the steps, and what stays behind. It does not quote the program,
+ * which has the values of the input.
+ */
 import { counted, wrap } from './format/layout';
 import type { Palette } from './format/palette';
 import { join, visible } from './format/safe';
@@ -15,9 +18,6 @@ export interface AdoptionOptions {
   readonly verbose?: boolean;
 }
 
-/** A longer program is only in its file. */
-const MOST_LINES = 80;
-
 const paragraph = (text: string, first = '  ', rest?: string): string[] => wrap(visible(text), first, rest);
 
 export function adoptionText(adoption: Adoption, options: AdoptionOptions): string {
@@ -25,7 +25,6 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', palette.strong(title), ...lines];
   const { judgement, notTried, ownMeans, way, back } = adoption;
-  const program = (files[PROGRAM] ?? '').split('\n').slice(0, -1);
   return join([
     ...paragraph(
       `${summary(adoption)} Nothing in the cluster was read or changed. Written to ${folder}: ` +
@@ -46,7 +45,6 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
       'NO MIGRATION IN PLACE',
       ownMeans === undefined ? [] : paragraph(`There are no steps to the same PVCs for this release. ${ownMeans}`),
     ),
-    ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
     ...section(
       'Not taken over: decide before the first step',
       entries(adoption.account.filter(({ fate }) => fate === 'open')),
@@ -61,7 +59,7 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
               `Type the steps in the directory (cd ${shellWord(folder)}). Go on only if a step says that it is done. ` +
                 'A step that was interrupted can be typed ' +
                 'again.' +
-                `${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`,
+                `${PROGRAM in files ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`,
             ),
             ...steps(way, '', palette),
           ],

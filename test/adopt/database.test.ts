@@ -1,4 +1,6 @@
 import { loadAll } from 'js-yaml';
+import { PARAMETERS_KEY } from '../../src/manifest/parameters-file';
+import type { Adopted } from '../../src/adopt';
 import { adopted, fieldsOf, find, manifestOf, podIn, setIn } from './adopted';
 import { rendering } from './releases';
 
@@ -14,6 +16,8 @@ const image = (reference: string) => (_objects: any[], server: any) => (server.i
 const configuration = (key: string, text: string) => (objects: any[]) =>
   (objects.find(({ kind, data }) => kind === 'ConfigMap' && key in data).data[key] = text);
 const argumentsOf = (objects: any[]): string => podIn(manifestOf(adopted(objects))).containers[0].args.join(' ');
+const parametersIn = (result: Adopted): string =>
+  find(manifestOf(result), 'ConfigMap', `${result.adoption.name}-configuration`).data[PARAMETERS_KEY];
 
 const RELEASES = [
   'postgresql-default',
@@ -145,30 +149,76 @@ test('warns against the steps if the input has only the set', () => {
   });
 });
 
-describe('the network between the new servers', () => {
-  const read = [{ podSelector: { matchLabels: { 'app.kubernetes.io/component': 'read' } } }];
-  const members = [{ podSelector: setIn(rendering('postgresql-replicated')).spec.selector }];
-  const ports = [{ port: 5432 }];
+describe('the network', () => {
+  const DATABASE = 'shop-postgresql-primary';
+  const everybody = [{ namespaceSelector: {} }, { ipBlock: { cidr: '0.0.0.0/0' } }, { ipBlock: { cidr: '::/0' } }];
+  const withPolicies = (spec: object, name = 'postgresql-replicated'): Adopted =>
+    adopted(
+      changed(name, (all) => all.forEach((each) => each.kind === 'NetworkPolicy' && Object.assign(each.spec, spec))),
+    );
+  /** The peers that the database's own policy admits at a port. An empty podSelector beside a namespace says nothing. */
+  const peersAt = (result: Adopted, port: number): object[] =>
+    find(manifestOf(result), 'NetworkPolicy', result.adoption.name)
+      .spec.ingress.filter(({ ports = [] }: any) => ports.some((each: any) => each.port === port))
+      .flatMap(({ from }: any) => from)
+      .map(({ podSelector, ...peer }: any) =>
+        peer.namespaceSelector && Object.keys(podSelector ?? {}).length === 0 ? peer : { ...peer, podSelector },
+      );
+  const policyNames = (result: Adopted): string[] =>
+    manifestOf(result).flatMap(({ kind, metadata }) => (kind === 'NetworkPolicy' ? metadata.name : []));
 
   test.each([
-    ['ingress', { ingress: [{ from: read }] }, { policyTypes: ['Ingress'], ingress: [{ from: members, ports }] }],
-    ['egress', { egress: [{ to: read }] }, { policyTypes: ['Egress'], egress: [{ to: members, ports }] }],
-    [
-      'DNS',
-      { egress: [{ ports }] },
-      { policyTypes: ['Egress'], egress: [{ ports: ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol })) }] },
-    ],
-  ])('gets a policy that opens only %s, and a step tries it', (_name, closed, opened) => {
-    const result = adopted(
-      changed('postgresql-replicated', (all) => Object.assign(find(all, 'NetworkPolicy').spec, closed)),
-    );
-    const spec = { ...members[0], ...opened };
-    expect(find(manifestOf(result), 'NetworkPolicy').spec).toEqual(spec);
-    expect(loadAll(result.files['trial.yaml'])).toMatchObject([
-      {},
-      { spec },
-      { metadata: { labels: members[0].podSelector.matchLabels } },
-    ]);
+    ['postgresql-tls-metrics', 5432, 9187],
+    ['redis-tls-metrics', 6379, 9121],
+    ['mysql-tls-metrics', 3306, 9104],
+  ])('of %s stays open to all clients and collectors', (name, ...ports) => {
+    const result = adopted(rendering(name));
+    for (const port of ports) expect(peersAt(result, port)).toEqual(expect.arrayContaining(everybody));
+  });
+
+  test('admits the peers of the old policies, each at its port, and no others', () => {
+    const clients = [
+      { podSelector: { matchLabels: { 'shop-postgresql-client': 'true' } } },
+      { podSelector: {} },
+      { namespaceSelector: { matchExpressions: [{ key: 'team', operator: 'NotIn', values: ['a', 'b'] }] } },
+      { namespaceSelector: {}, podSelector: { matchExpressions: [{ key: 'report', operator: 'Exists' }] } },
+      { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } },
+    ];
+    const collectors = [{ namespaceSelector: { matchLabels: { name: 'monitoring' } } }];
+    const ingress = [
+      { from: clients, ports: [{ port: 'tcp-postgresql' }] },
+      { from: collectors, ports: [{ port: 9000, endPort: 9200 }] },
+      { ports: [{ port: 5432, protocol: 'UDP' }] },
+    ];
+    const result = withPolicies({ ingress }, 'postgresql-tls-metrics');
+    const own = (peer: object): boolean => JSON.stringify(peer).includes('shop-postgresql-record');
+    expect(peersAt(result, 5432).filter((peer) => !own(peer))).toEqual(clients);
+    expect(peersAt(result, 9187)).toEqual(collectors);
+  });
+
+  test('is open, with a note, if the input has no policy', () => {
+    const result = adopted(rendering('postgresql-default').filter(({ kind }) => kind !== 'NetworkPolicy'));
+    expect(peersAt(result, 5432)).toEqual(expect.arrayContaining(everybody));
+    expect(fieldsOf(result, 'open')).toEqual(['clients']);
+  });
+
+  test("keeps the egress of the chart's policy, and a step tries the way between the servers", () => {
+    const result = withPolicies({});
+    expect(policyNames(result)).toEqual([DATABASE, `${DATABASE}-egress`]);
+    const { selector } = setIn(rendering('postgresql-replicated')).spec;
+    expect(find(manifestOf(result), 'NetworkPolicy', `${DATABASE}-egress`).spec).toEqual({
+      podSelector: selector,
+      policyTypes: ['Egress'],
+      egress: [{}],
+    });
+    expect(loadAll(result.files['trial.yaml'])).toMatchObject([{}, { metadata: { labels: selector.matchLabels } }]);
+  });
+
+  test('lets the servers reach each other and the API server if the chart restricts their egress', () => {
+    const result = withPolicies({ egress: [{ ports: [{ port: 53, protocol: 'UDP' }] }] });
+    const { egress } = find(manifestOf(result), 'NetworkPolicy', `${DATABASE}-egress-servers`).spec;
+    expect(egress).toContainEqual({ to: [{ podSelector: setIn(manifestOf(result)).spec.selector }] });
+    expect(egress).toContainEqual({ ports: expect.arrayContaining([{ port: 6443, protocol: 'TCP' }]) });
   });
 });
 
@@ -187,7 +237,7 @@ test('the data stay in their subPath, and the claim keeps its group', () => {
   expect(pods[0].securityContext.fsGroup).toBe(1001);
   // The input lacks the claim, so nothing may follow from its size.
   expect(fieldsOf(result, 'open')).toEqual(['PVC mine']);
-  expect(pods[0].containers[0].args).toEqual(expect.arrayContaining(['wal_keep_size=128MB', 'max_wal_size=400MB']));
+  expect(parametersIn(result)).toMatch(/max_wal_size = '400MB'\nwal_keep_size = '128MB'/);
 });
 
 test('backup hooks of the old pods are named, and left out', () => {
@@ -236,7 +286,11 @@ test('an image that bitnamilegacy lacks keeps its name in the rollback, and the 
   const result = adopted(changed('postgresql-default', image(old)));
   expect(podIn(loadAll(result.files['back.yaml'])).containers[0].image).toBe(old);
   expect(loadAll(result.files['images.yaml'])).toMatchObject([
-    { spec: { containers: [{ image: old, imagePullPolicy: 'Always' }, { image: 'postgres:17-trixie' }] } },
+    {
+      spec: {
+        containers: [{ image: old, imagePullPolicy: 'Always' }, {}, { image: 'docker.io/library/postgres:17-trixie' }],
+      },
+    },
   ]);
   expect(result.adoption.way[0].commands).toContain('sh run.sh images.yaml --pull');
 });
@@ -272,7 +326,7 @@ describe('PostgreSQL', () => {
     ['bitnami/postgresql:13.16.0-debian-12-r1', 'postgres:17-trixie', true],
   ])('%s becomes %s, with a dump: %s', (old, official, isDumped) => {
     const result = adopted(changed('postgresql-default', image(old)));
-    expect(podIn(manifestOf(result)).containers[0].image).toBe(official);
+    expect(podIn(manifestOf(result)).containers[0].image).toBe(`docker.io/library/${official}`);
     expect('dump.sh' in result.files).toBe(isDumped);
     expect(result.adoption.backLoses !== undefined).toBe(isDumped);
   });
@@ -287,9 +341,12 @@ describe('PostgreSQL', () => {
       "work_mem = 'open",
     ];
     const objects = changed('postgresql-replicated', configuration('override.conf', lines.join('\r\n')));
-    expect(argumentsOf(objects)).toMatch(
-      /-c max_connections=300 -c search_path="\$user", it's -c shared_preload_libraries=pg_stat_statements$/,
-    );
+    const result = adopted(objects);
+    const { env } = podIn(manifestOf(result)).initContainers.at(-1);
+    const { bootstrap, postgresql } = JSON.parse(env.find(({ name }: any) => name === 'SETTINGS').value);
+    expect(bootstrap.dcs.postgresql.parameters.max_connections).toBe('300');
+    expect(postgresql.parameters.shared_preload_libraries).toBe('pg_stat_statements');
+    expect(parametersIn(result)).toContain(`search_path = '"$user", it''s'`);
     expect(fieldsOf(adopted(objects), 'open').filter((each) => each.startsWith('override.conf'))).toEqual(
       ['archive_command', 'shared_preload_libraries', 'work_mem'].map((each) => `override.conf: ${each}`),
     );
@@ -300,10 +357,19 @@ describe('PostgreSQL', () => {
     expect(adoption).toMatchObject({ notTried: 'PostgreSQL 18 and later', exitCode: 3 });
   });
 
-  test('keeps synchronous replication', () => {
-    expect(argumentsOf(changed('postgresql-replicated', variable('POSTGRES_NUM_SYNCHRONOUS_REPLICAS', '1')))).toContain(
-      'synchronous_standby_names=ANY 1 (',
-    );
+  test('one server is standalone, and several have failover', () => {
+    const portsOf = (name: string): string[] =>
+      podIn(manifestOf(adopted(rendering(name)))).containers[0].ports.map((port: any) => port.name);
+    expect(portsOf('postgresql-default')).toEqual(['postgresql']);
+    expect(portsOf('postgresql-replicated')).toEqual(['postgresql', 'patroni']);
+  });
+
+  test.each([
+    ['1', []],
+    ['2', ['containers[postgresql].env[POSTGRES_NUM_SYNCHRONOUS_REPLICAS]']],
+  ])('failover has one synchronous standby, and the chart %s', (count, open) => {
+    const result = adopted(changed('postgresql-replicated', variable('POSTGRES_NUM_SYNCHRONOUS_REPLICAS', count)));
+    expect(fieldsOf(result, 'open').filter((field) => field.includes('SYNCHRONOUS'))).toEqual(open);
   });
 });
 
@@ -328,6 +394,12 @@ describe('Redis', () => {
       ownMeans: expect.stringContaining('not on a PVC'),
     });
     expect(setIn(manifestOf(result)).spec.volumeClaimTemplates).toBeUndefined();
+  });
+
+  test('keeps all keys that fit into the memory, or the limit of the chart', () => {
+    expect(argumentsOf(rendering('redis-default'))).toMatch(/--maxmemory 0(?!.*--maxmemory )/);
+    const limited = changed('redis-default', configuration('redis.conf', 'appendonly yes\nmaxmemory 150mb'));
+    expect(argumentsOf(limited)).toMatch(/--maxmemory 150mb(?!.*--maxmemory )/);
   });
 
   test('names the commands that ran before the server', () => {

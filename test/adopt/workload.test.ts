@@ -259,6 +259,45 @@ describe('a password in a variable', () => {
     expect(filesWithPassword(adopted(objects)).filter((file) => file !== 'back.yaml')).toEqual([]);
   });
 
+  test.each([
+    ['MYSQL_PWD', 'correct-horse'],
+    ['DB_PWD', 'correct-horse'],
+    ['REDISCLI_AUTH', 'correct-horse'],
+    ['RABBITMQ_ERLANG_COOKIE', 'correct-horse'],
+    ['NEO4J_AUTH', 'neo4j/correct-horse'],
+    ['KAFKA_OPTS', '-Xmx1g -Djavax.net.ssl.keyStorePassword=correct-horse'],
+    ['KAFKA_SASL_JAAS_CONFIG', 'PlainLoginModule required username="admin" password="correct-horse";'],
+    ['SOURCE', 'host=db password=correct-horse'],
+  ])('moves out of %s', (name, value) => {
+    expect(filesWithPassword(adopted([set({ env: [{ name, value }] }), service]))).toEqual(['back.yaml']);
+  });
+
+  test('is no switch, path or reference', () => {
+    const values = {
+      NEO4J_AUTH: 'none',
+      DB_PWD: '/run/secrets/db',
+      ROOT_PASSWORD: '$(DB_PWD)',
+      ETCD_AUTH_TOKEN: 'jwt',
+    };
+    const readinessProbe = { exec: { command: ['sh', '-c', 'redis-cli -a "$DB_PWD" ping'] } };
+    const old = set({ env: Object.entries(values).map(([name, value]) => ({ name, value })), readinessProbe });
+    const result = adopted([old, service]);
+    expect([fieldsOf(result, 'open'), result.adoption.judgement.holds[0]]).toEqual([
+      [],
+      expect.stringContaining('no pod restarts'),
+    ]);
+  });
+
+  test.each([
+    ['readinessProbe', { exec: { command: ['redis-cli', '-a', 'correct-horse', 'ping'] } }],
+    ['livenessProbe', { exec: { command: ['mysqladmin', '--password=correct-horse', 'ping'] } }],
+    ['startupProbe', { httpGet: { port: 80, httpHeaders: [{ name: 'X-Api-Key', value: 'correct-horse' }] } }],
+    ['lifecycle', { preStop: { exec: { command: ['sh', '-c', 'mysqladmin -pcorrect-horse shutdown'] } } }],
+    ['args', ['--requirepass', 'correct-horse']],
+  ])('is listed if it is in %s', (field, value) => {
+    expect(fieldsOf(adopted([set({ [field]: value }), service]), 'open')).toEqual([`containers[nginx].${field}`]);
+  });
+
   test('stays if a restart would lose data', () => {
     const result = adopted([set({ env, volumeMounts: [] }, {}, { volumeClaimTemplates: undefined }), service]);
     expect(fieldsOf(result, 'open')).toEqual(env.map(({ name }) => `containers[nginx].env[${name}]`));

@@ -217,4 +217,24 @@ describe.each(CASES)('secrets of %s, with the seed %d', (shape, seed) => {
     const printed = adoptionText(adoption, { folder: 'out', files, verbose: true, palette: PLAIN });
     expect(plant.leaksIn(printed + JSON.stringify(adoption))).toEqual([]);
   });
+
+  test.each(['replace', 'extend'] as const)('adopt: a short program, %s each value', (how) => {
+    const plant = planter(shape, next);
+    const labels = { app: 'db' };
+    const container = {
+      name: 'db',
+      image: 'redis:7.2',
+      args: ['--requirepass', 'a'],
+      env: [{ name: 'GREETING', value: 'a' }],
+      readinessProbe: { exec: { command: ['redis-cli', '-a', 'a'] } },
+    };
+    const template = { metadata: { labels }, spec: { containers: [container] } };
+    const spec = { serviceName: 'db', selector: { matchLabels: labels }, template };
+    const objects = [{ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }];
+    placesIn(objects).filter(isPrivate).forEach(plant[how]);
+    const { adoption, files } = adopted(objects);
+    expect(plant.leaksIn(files['main.ts'])).not.toEqual([]);
+    const printed = adoptionText(adoption, { folder: 'out', files, verbose: true, palette: PLAIN });
+    expect(plant.leaksIn(printed + JSON.stringify(adoption))).toEqual([]);
+  });
 });

@@ -60,8 +60,6 @@ export interface AsDatabase {
   readonly roles?: { readonly [set: string]: string };
   /** By the name of a container port of the old pods: the port of the new pods. Other ports of Services stay open. */
   readonly ports: { readonly [name: string]: number };
-  /** Ports between the new servers that a NetworkPolicy of the chart would close. */
-  readonly memberPorts?: readonly number[];
   readonly steps: EngineSteps;
   /** Set if the migration has not been run for a release of this kind: says for which, such as `MySQL 5.7`. */
   readonly notTried?: string;
@@ -92,6 +90,8 @@ export interface EngineSteps {
   readonly files?: { readonly [name: string]: string };
   /** The command that shows that the new image runs, if it has no shell. */
   readonly trial?: readonly string[];
+  /** The objects that the new servers create, such as `configmap/db-leader`. A rollback deletes them. */
+  readonly created?: readonly string[];
   /** The data that a rollback loses. @default - nothing: the old servers start on the data of the new ones */
   readonly backLoses?: string;
 }

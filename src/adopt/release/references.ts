@@ -1,4 +1,5 @@
 /** The objects that an object cannot work without, and their names in commands. */
+import { PUBLISHED } from '../../plan/references/needs';
 import { shellWord } from '../../advice/kubectl';
 import { typed } from '../../manifest/api/typed';
 import type { JsonObject } from '../../manifest/json';
@@ -49,7 +50,8 @@ export function namedBy(raw: JsonObject, namespace: string): Reference[] {
   const pod = podSpec(raw);
   const references: Reference[] = [];
   const add = (kind: string, name: string | undefined, isOptional = false): void => {
-    if (name) references.push({ apiVersion: 'v1', kind, name, namespace, isOptional });
+    if (name && !(kind === 'ConfigMap' && PUBLISHED.includes(name)))
+      references.push({ apiVersion: 'v1', kind, name, namespace, isOptional });
   };
   for (const { kind, name, isOptional } of configReferences(pod)) add(kind, name, isOptional);
   for (const { name } of pod.imagePullSecrets ?? []) add('Secret', name, true);

@@ -67,7 +67,7 @@ export const newSets = ({ names }: Translation, newObjects: readonly JsonObject[
 /** A StatefulWorkload has the labels and ports of the old pods, so it needs no such trial. */
 const networkObjects = (translation: Translation, newObjects: readonly JsonObject[]): JsonObject[] => {
   if (translation.construct !== 'StatefulDatabase') return [];
-  return networkTrial(translation.moved[0].server, newSets(translation, newObjects)[0], newObjects);
+  return networkTrial(translation.moved[0].server, newSets(translation, newObjects)[0]);
 };
 
 /** The facts that the pods of trial.yaml show, beside that the new image starts. Each completes "Check". */

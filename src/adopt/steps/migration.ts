@@ -69,7 +69,8 @@ export function migrationSteps(migration: Migration): Step[] {
 
 export function rollbackSteps(migration: Migration): Step[] {
   const { back } = migration.steps;
-  const added = migration.added.map((object) => resourceOf(referenceTo(object, migration.namespace)));
+  const applied = migration.added.map((object) => resourceOf(referenceTo(object, migration.namespace)));
+  const added = [...applied, ...(migration.steps.created ?? [])];
   const steps = [pauseAgain, ...(back.checks ?? [])];
   if (migration.isRolling) steps.push(...rollingSteps(migration, FILES.back, [...migration.old].reverse()));
   else steps.push(...replaceSteps(migration, back, migration.new, migration.old, FILES.back, FILES.moveBack));

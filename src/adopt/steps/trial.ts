@@ -3,13 +3,12 @@ import { helperPod, onVolume, ROOT } from './move';
 import { inlineScript } from './script';
 import { isMissingInLegacy } from '../../images/registries';
 import type { JsonObject } from '../../manifest/json';
-import { objectName } from '../../manifest/metadata';
 import { containersInStartOrder, podLabels, podSpec, setSpec } from '../../manifest/workloads';
 import type { EngineSteps } from '../engines/adopter';
 import type { ChartWorkload } from '../release/chart-workload';
-import { serviceSpec } from '../release/fields';
+import { containerPorts, serviceSpec } from '../release/fields';
 import type { Storage } from '../release/volumes';
-import { memberPorts, MEMBERS_SUFFIX } from '../translate/policies';
+import { isUnrestricted } from '../translate/clients';
 
 /** Within the restricted Pod Security Standard. */
 const NOBODY = {
@@ -73,25 +72,26 @@ export function trialPod(server: ChartWorkload, storage: Storage, image: string,
 }
 
 /**
- * A pod with the labels of the new servers connects to the old primary, which has them too. So the cluster's own
- * policies decide, also those that the input lacks. Empty if there is nothing to try.
+ * A pod with the labels of the new servers connects to the old primary, which has them too. That shows the
+ * cluster's policies that the input lacks. For those of the input, the program opens the way. Empty if there is
+ * nothing to try.
  *
  * @param set the new set
  */
-export function networkTrial(server: ChartWorkload, set: JsonObject, newObjects: readonly JsonObject[]): JsonObject[] {
+export function networkTrial(server: ChartWorkload, set: JsonObject): JsonObject[] {
   const old = (server.container.ports ?? []).map(({ containerPort }) => containerPort);
-  const port = memberPorts(set).find((each) => old.includes(each.containerPort))?.containerPort;
+  const port = containerPorts(podSpec(set)).find((each) => old.includes(each.containerPort))?.containerPort;
   const service = server.find('Service', server.spec.serviceName ?? '');
   // With a required anti-affinity, there may be no node for one more pod with these labels.
   const terms = server.pod.affinity?.podAntiAffinity ?? {};
   const isApart = 'requiredDuringSchedulingIgnoredDuringExecution' in terms;
   if ((setSpec(set).replicas ?? 0) < 2 || port === undefined || service === undefined || isApart) return [];
+  if (!isUnrestricted(server)) return [];
   const host = serviceSpec(service.raw).clusterIP === 'None' ? `${server.pods[0]}.${service.name}` : service.name;
 
-  const name = `${server.name}-network`;
   const pod = helperPod(
     server,
-    name,
+    `${server.name}-network`,
     {
       containers: [
         {
@@ -111,8 +111,5 @@ export function networkTrial(server: ChartWorkload, set: JsonObject, newObjects:
     },
     podLabels(set),
   );
-  const policies = newObjects.filter(
-    (object) => object.kind === 'NetworkPolicy' && objectName(object) === objectName(set) + MEMBERS_SUFFIX,
-  );
-  return [...policies.map((policy) => ({ ...policy, metadata: { name, namespace: server.namespace } })), pod];
+  return [pod];
 }

@@ -1,4 +1,5 @@
 /** Writes the sets of a release as one StatefulDatabase, with all properties that are not about the engine. */
+import { clientProps } from './clients';
 import { markDatabaseFields, PATCHED_FIELDS } from './database-fields';
 import { isOfOldPod } from './notes';
 import {
@@ -82,7 +83,8 @@ export function translateDatabase(
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
     ...placement(spec, pod, primary.name),
     ...asDatabase.props,
-    defaults: name('Defaults.V1_2'),
+    ...clientProps(servers, primary, asDatabase.props?.metrics !== undefined),
+    defaults: name('Defaults.V1_7'),
   };
   const target = call('ApiObject.of', name('database'));
   const code = create('StatefulDatabase', CHART, primary.name, props);

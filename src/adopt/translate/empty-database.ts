@@ -2,6 +2,7 @@
  * Writes a new, empty StatefulDatabase with the settings of a release. It runs beside the release, and shares no object
  * with it.
  */
+import { clientProps } from './clients';
 import { annotationStatements, placedPod, podPatches } from './database';
 import { markDatabaseFields } from './database-fields';
 import { antiAffinity, placement, resources, size, tolerations, topologySpread, updateStrategy } from './properties';
@@ -49,6 +50,7 @@ export function emptyDatabase(
     ...placement(spec, pod, id),
     serviceAccount: undefined,
     ...result.props,
+    ...clientProps(servers, primary, result.props?.metrics !== undefined),
   };
   // These name the old pods, and their ports.
   const patches = podPatches(primary).filter(
@@ -77,7 +79,7 @@ export function emptyDatabase(
   return [
     {
       constant: rest.length > 0 ? 'database' : undefined,
-      code: create('StatefulDatabase', CHART, id, { ...props, defaults: name('Defaults.V1_2') }),
+      code: create('StatefulDatabase', CHART, id, { ...props, defaults: name('Defaults.V1_7') }),
     },
     ...rest,
   ];

@@ -3,7 +3,7 @@ import { translateDatabase } from './database';
 import { emptyDatabase, emptyDatabaseName } from './empty-database';
 import { noteEmptyDirs, noteHooks } from './notes';
 import { type MovedPassword, movePasswords, noteWrittenPasswords } from './passwords';
-import { keptPolicies, memberPolicy } from './policies';
+import { keptPolicies } from './policies';
 import { spellingPatches } from './same-template';
 import { type Synthesize, translateWorkloads, type ProgramPart } from './workload';
 import { admitted } from '../../admission/admitted';
@@ -87,18 +87,10 @@ export function translate(
       ? translateRewritten(release, result, synthesize)
       : translateMerged(release, servers, result, synthesize);
   noteRollbackImages(release);
-  const policies = keptPolicies(release);
+  const policies = keptPolicies(release, 'sets' in result ? undefined : result.primary.name);
   for (const object of policies.taken) markWhole(release.ledger, object);
   const statements = [...translation.statements, ...policies.statements];
-  const taken = [...translation.taken, ...policies.taken];
-  // A StatefulWorkload has the labels and ports of the old pods.
-  if ('sets' in result) return { ...translation, statements, taken };
-  const staying = release.objects.filter((object) => !taken.includes(object)).map(({ raw }) => raw);
-  const objects = [...synthesize(statements), ...staying];
-  const set = objects.find(({ kind }) => kind === 'StatefulSet')!;
-  const allPolicies = objects.filter(({ kind }) => kind === 'NetworkPolicy');
-  const opening = memberPolicy(set, allPolicies, release.namespace, result.memberPorts);
-  return { ...translation, statements: [...statements, ...opening], taken };
+  return { ...translation, statements, taken: [...translation.taken, ...policies.taken] };
 }
 
 /** The pods keep their template to the byte, so that none restarts, unless a password moves to a Secret. */

@@ -1,9 +1,11 @@
 /** Moves the passwords that are written in variables to a Secret, so that the program does not repeat them. */
+import { same } from '../../manifest/compare';
+import { textsOf } from '../../manifest/secrets/known-secrets';
 import type { Container, EnvVar } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { podSpec, setSpec } from '../../manifest/workloads';
-import { hasSecret, isLiteralSecret } from '../../prove/rules/literal-secret';
+import { isLiteralSecret, PUBLIC_VARIABLES } from '../../prove/rules/literal-secret';
 import { POD } from '../release/chart-workload';
 import { CONTAINER_LISTS } from '../release/fields';
 import type { Release } from '../release/release';
@@ -18,7 +20,16 @@ export interface MovedPassword {
   readonly key: string;
 }
 
-const holdsPassword = ({ name, value = '' }: EnvVar): boolean => isLiteralSecret(name, value) || hasSecret(value);
+/** Whether these fields of a container have a secret itself, and not a switch, a path or a reference to one. */
+const hasPassword = (fields: JsonObject): boolean =>
+  [...textsOf([fields]).secret].some((text) => isLiteralSecret('PASSWORD', text));
+
+/** etcd's ETCD_AUTH_TOKEN names a kind of tokens. */
+const holdsPassword = (variable: EnvVar): boolean =>
+  variable.value !== undefined && !PUBLIC_VARIABLES.has(variable.name) && hasPassword({ env: [variable] });
+
+/** The fields with a command line or a request. Only the user can rewrite them to read a variable. */
+const COMMANDS = ['command', 'args', 'startupProbe', 'livenessProbe', 'readinessProbe', 'lifecycle'] as const;
 
 /** The kubelet replaces `$(NAME)` and `$$` in a value, and not in a Secret. Not each name is a valid key. */
 const canMove = (variable: EnvVar, { env = [] }: Container): boolean =>
@@ -74,7 +85,7 @@ const STAYS =
   'its password is written in the cdk8s app and its manifests: after the steps, and before you commit them, ' +
   'move it to a Secret';
 
-/** Marks the passwords of the old workload that the new set still has in its variables and command lines. */
+/** Marks the passwords of the old workload that the new set still has in its variables, commands and probes. */
 export function noteWrittenPasswords(set: JsonObject, old: WrittenObject, { ledger }: Release): void {
   const written = containersOf(set).map(({ container }) => container);
   const values = new Set(written.flatMap(({ env = [] }) => env.filter(holdsPassword).map(({ value }) => value)));
@@ -82,9 +93,13 @@ export function noteWrittenPasswords(set: JsonObject, old: WrittenObject, { ledg
     container.env?.forEach(({ value }, at) => {
       if (values.has(value)) ledger.mark(old, [...POD, list, index, 'env', at], 'open', STAYS);
     });
-    for (const field of ['command', 'args'] as const) {
-      const line = container[field]?.join(' ') ?? '';
-      const isKept = hasSecret(line) && written.some((each) => each[field]?.join(' ') === line);
+    for (const field of COMMANDS) {
+      // The program decides which of its options takes a password.
+      const value =
+        field === 'args' && container.args
+          ? [...(container.command?.slice(0, 1) ?? []), ...container.args]
+          : container[field];
+      const isKept = hasPassword({ [field]: value }) && written.some((each) => same(each[field], container[field]));
       if (isKept) ledger.mark(old, [...POD, list, index, field], 'open', STAYS);
     }
   }

@@ -24,7 +24,7 @@ export interface Need {
 }
 
 /** Kubernetes and OpenShift publish these ConfigMaps in each namespace. */
-const PUBLISHED = ['kube-root-ca.crt', 'openshift-service-ca.crt'];
+export const PUBLISHED = ['kube-root-ca.crt', 'openshift-service-ca.crt'];
 
 /** All without which no pod starts. A controller makes the default ServiceAccount. */
 export function needsOf(pod: PodSpec): Need[] {

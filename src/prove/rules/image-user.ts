@@ -123,7 +123,7 @@ function checkUserName(pods: PodGroup, subject: Pods): Diagnostic[] {
   if (pods.role !== SERVERS || subject.cluster.hasCriO) return [];
   if (!NEEDS_USER_NAME.test(repositoryOf(server.image ?? ''))) return [];
   // Asynchronous servers log in with an account that needs no system user.
-  if (JSON.stringify(server.readinessProbe ?? {}).includes('mysql/asynchronous-')) return [];
+  if (/mysql[/-]asynchronous-/.test(JSON.stringify(server.readinessProbe ?? {}))) return [];
   const { runAsUser } = { ...pods.spec.securityContext, ...server.securityContext };
   const own = userOf(server);
   if (!runAsUser || own === undefined || runAsUser === own) return [];

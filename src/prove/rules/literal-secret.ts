@@ -23,7 +23,7 @@ const SECRET = anyOf(
 /** etcd's token only tells clusters apart, and is not secret. */
 const CLUSTER_ID = /initial[_-]cluster[_-]token$/i;
 
-const PUBLIC = new Set(ENGINES.flatMap(({ publicVariables = [] }) => publicVariables));
+export const PUBLIC_VARIABLES = new Set(ENGINES.flatMap(({ publicVariables = [] }) => publicVariables));
 
 /** MYSQL_ALLOW_EMPTY_PASSWORD=yes: a switch, not a secret. */
 const SWITCH = /^(?:true|false|yes|no|on|off|0|1|enabled|disabled|none|null)$/i;
@@ -37,7 +37,7 @@ export function isLiteralSecret(name: string, value: string): boolean {
     value !== '' &&
     SECRET.test(name) &&
     !CLUSTER_ID.test(name) &&
-    !PUBLIC.has(name) &&
+    !PUBLIC_VARIABLES.has(name) &&
     !SWITCH.test(value) &&
     !REFERENCE.test(value)
   );
@@ -54,7 +54,7 @@ const INSIDE = [
 ];
 
 /** Whether a text has a secret among other things. */
-export const hasSecret = (text: string): boolean =>
+const hasSecret = (text: string): boolean =>
   INSIDE.some((pattern) => {
     const secret = pattern.exec(text)?.[1] ?? '';
     return secret !== '' && !SWITCH.test(secret) && !REFERENCE.test(secret) && !/^[$%*x]+$|^<|\$/i.test(secret);

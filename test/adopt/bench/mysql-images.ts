@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { toolImage } from '../../engines/shared/tool-images';
 import { bitnamiImage, isBitnami } from './bitnami-image';
 import { mariadbImage } from '../../engines/mariadb/images';
 import { mysqlImage } from '../../engines/mysql/images';
@@ -118,6 +119,8 @@ function mysqldExporter(): Image {
 /** The stand-ins for the images of MariaDB and MySQL, by Bitnami and by their makers. */
 export function imageOf(name: string): Image {
   if (name.includes('exporter')) return mysqldExporter();
+  const tool = toolImage(name);
+  if (tool) return tool;
   const product = name.includes('mariadb') ? 'mariadb' : 'mysql';
   const isOld = name.includes(':8.0.');
   const release =

@@ -50,6 +50,8 @@ export function postgresqlClient(hosts: readonly string[], user = 'shop', certif
         sql('postgres', `SELECT ${SETTINGS.map((name) => `current_setting('${name}')`).join(', ')}`, hosts[0]),
         sql('auditor', "SELECT name, similarity(name, 'Apfelbaum') > 0 FROM names ORDER BY name", host),
         sql('auditor', "SELECT has_schema_privilege('public', 'CREATE')", host),
+        // An unused slot would fill the volume.
+        `test "$(${sql('postgres', 'SELECT count(*) FROM pg_replication_slots WHERE NOT active', hosts[0])})" = 0`,
         `if ${sql('postgres', 'SELECT', host, 'wrong')} 2> /dev/null; then exit 1; fi`,
       ])
       .join('\n'),

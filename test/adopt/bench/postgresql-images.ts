@@ -53,7 +53,7 @@ const release11 = (): Image => ({
 
 /** The stand-ins for the images of PostgreSQL. Debian's release 17 stands for each but 11. */
 export function imageOf(name: string): Image {
-  if (name.includes('exporter')) return postgresqlImage(name);
+  if (!/(?:^|\/)postgres(?:ql)?:/.test(name)) return postgresqlImage(name);
   const official = postgresqlImage('postgres:17');
   if (!isBitnami(name)) return official;
   const { stopSignal: _signal, ...base } = name.includes(':11.') ? release11() : official;

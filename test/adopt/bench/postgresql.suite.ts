@@ -1,6 +1,7 @@
+import { rendering } from '../releases';
 import { postgresqlClient as client } from './postgresql-client';
 import { imageOf } from './postgresql-images';
-import { testTakeOvers } from './take-over';
+import { takeOver, testTakeOvers } from './take-over';
 import { authority } from '../../engines/shared/authority';
 import { EXTENSIONS_MISSING, MD5_PASSWORDS, SUPERUSER_LOCKED_OUT } from '../../messages';
 
@@ -25,9 +26,29 @@ const OBSTACLES = [
   },
 ];
 
+/** The rollback has to bring the primary back to the first pod. */
+const SWITCH_OVER = `until kubectl get pod -l cdk8s-stateful/role=primary -o name | grep -qv -- -0; do
+  kubectl exec shop-postgresql-primary-0 -c postgresql -- patronictl switchover --force || true; sleep 3
+done`;
+const replicated = {
+  name: 'postgresql-replicated',
+  imageOf,
+  client: client(['shop-postgresql-primary', 'shop-postgresql-read']),
+  atTheEnd: SWITCH_OVER,
+};
+
+test.concurrent('a release whose policies admit only its namespace is taken over and given back', () => {
+  const peers = [{ podSelector: {} }];
+  const closed = { ingress: [{ from: peers }], egress: [{ to: peers }, { ports: [{ port: 53, protocol: 'UDP' }] }] };
+  const objects = rendering(replicated.name).map((object) =>
+    object.kind === 'NetworkPolicy' ? { ...object, spec: { ...object.spec, ...closed } } : object,
+  );
+  return takeOver({ ...replicated, name: 'postgresql-closed', objects, failsOnce: true }, false);
+});
+
 testTakeOvers(
   { name: 'postgresql-default', imageOf, client: client(['shop-postgresql'], 'postgres'), givesUp: true },
-  { name: 'postgresql-replicated', imageOf, client: client(['shop-postgresql-primary', 'shop-postgresql-read']) },
+  replicated,
   {
     name: 'postgresql-tls-metrics',
     imageOf,

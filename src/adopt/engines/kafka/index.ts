@@ -71,7 +71,7 @@ function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): A
       server.markVariables(
         /KAFKA_CLIENT_USERS/,
         'open',
-        'declare these users in `databases` of the engine. They log in with SCRAM, and with encryption',
+        'declare these users with `addDatabase`. They log in with SCRAM, and with encryption',
       );
     }
     markChartScripts(

@@ -19,8 +19,6 @@ import { exactVersion, requireSince, userOf } from '../shared/same-server';
 const DATA = '/bitnami/mariadb/data';
 /** The user of the official image. The scripts of the engine log in as it. */
 const OWNER = '999:999';
-/** At this port, waiting servers compare their data. */
-const POSITIONS = 4569;
 
 export const galera: Adopter = {
   images: ['mariadb-galera'],
@@ -59,7 +57,6 @@ export const galera: Adopter = {
       certificate,
       props: { metrics: metrics || undefined },
       ports: { mysql: 3306, galera: 4567, ist: 4568, sst: 4444, ...(metrics ? { metrics: 9104 } : {}) },
-      memberPorts: [POSITIONS],
       steps: {
         forth: {
           checks: [

@@ -44,7 +44,7 @@ none "$found" 'ALTER SYSTEM has set these to files of the old image' 'Use ALTER 
 found=$(ask -d postgres -c "SELECT name || '=' || setting FROM pg_file_settings WHERE sourcefile LIKE '%.auto.conf'")
 found=$(echo "$found" | grep -vxF "$arguments" | cut -d = -f 1 |
   grep -xF "$(echo "$arguments" | cut -d = -f 1)") || true
-none "$found" 'ALTER SYSTEM has set these, and the arguments of the new server would override them' \
+none "$found" 'ALTER SYSTEM has set these, and the arguments of the new server can override them' \
   'Write the values into parameters in the program, and use ALTER SYSTEM RESET.'
 if [ "$is_encrypted" = true ]; then
   found=$(ask -d postgres -c "SELECT DISTINCT usename FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)

@@ -1,6 +1,7 @@
 /**
- * The chart `postgresql`, alone or with read replicas. The data folder stays if an official image has the same release
- * of Debian, and so sorts text in the same way. Otherwise the data are dumped and restored.
+ * The chart `postgresql`, which becomes a standalone server, or with read replicas a database with failover. The data
+ * folder stays if an official image has the same release of Debian, and so sorts text in the same way. Otherwise the
+ * data are dumped and restored.
  *
  * bitnami/charts, postgresql/templates; bitnami/containers, libpostgresql.sh
  */
@@ -62,10 +63,12 @@ export const postgresql: Adopter = {
           'Test your applications and parameters with it',
       );
     }
-    const synchronous = Number(primary.take(...spellings('NUM_SYNCHRONOUS_REPLICAS')) ?? 0);
+    const [synchronous, hasFailover] = [spellings('NUM_SYNCHRONOUS_REPLICAS'), replicas > 1];
+    const fate = Number(primary.peek(...synchronous) ?? 0) > 1 ? 'open' : 'replaced';
+    primary.markVariables(new RegExp(synchronous.join('|')), fate, 'with failover, each commit waits for one standby');
     const isEncrypted = certificate !== undefined;
-    const steps = engineSteps(primary, old, { major: target, debian, isEncrypted, parameters });
-    const names = certificate && replicas > 1 ? [certificateCheck(primary, certificate['tls.crt'])] : [];
+    const steps = engineSteps(primary, old, { major: target, debian, isEncrypted, parameters, replicas });
+    const names = certificate && hasFailover ? [certificateCheck(primary, certificate['tls.crt'])] : [];
     return {
       primary,
       dataPath: old.data,
@@ -77,11 +80,11 @@ export const postgresql: Adopter = {
                 'Another release of Debian sorts text differently, and breaks the indexes.',
                 `${major}.${minor}-${DEBIAN[debian]}`,
               ),
+        standalone: hasFailover ? undefined : true,
         parameters: {
           jit: commented('As before: the old image has no compiler for queries.', 'off'),
           ...(requireStorage(primary, old.data).spec === undefined && OLD_LOG_SIZES),
           ...parameters,
-          synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined,
         },
       }),
       replicas,
@@ -107,7 +110,7 @@ export const postgresql: Adopter = {
       notTried: [
         target >= 18 && 'PostgreSQL 18 and later',
         names.length > 0 && 'replicas with TLS',
-        replicas > 1 && debian === undefined && 'a dump of a release with replicas',
+        hasFailover && debian === undefined && 'a dump of a release with replicas',
       ].find((kind) => kind !== false),
     };
   },

@@ -25,12 +25,17 @@ export interface Target {
   /** The release of Debian whose C library both images have. Without one, the data are dumped. */
   readonly debian?: number;
   readonly isEncrypted: boolean;
-  /** Its arguments, which override ALTER SYSTEM. In the old server, ALTER SYSTEM overrode them. */
+  /** Several servers have failover. */
+  readonly replicas: number;
+  /** Those that become arguments override ALTER SYSTEM. In the old server, ALTER SYSTEM overrode all of them. */
   readonly parameters: { readonly [name: string]: string };
 }
 
 /** The user of the official image. */
 const USER = 999;
+
+/** The suffixes of the ConfigMaps in which Patroni keeps its state. */
+const PATRONI_STORE = ['config', 'leader', 'sync', 'failover'];
 
 export function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): EngineSteps {
   const { within } = requireStorage(primary, old.data);
@@ -44,14 +49,21 @@ export function engineSteps(primary: ChartWorkload, old: OldServer, target: Targ
   const volume = target.major >= 18 ? '/var/lib/postgresql' : '/var/lib/postgresql/data';
   const folder = target.major >= 18 ? `${target.major}/docker` : 'pgdata';
   const steps = target.debian === undefined ? dumpSteps(primary, old, folder) : renameSteps(primary, old, folder);
+  const forth = { ...steps.forth, proof: proofStep(primary, 'prove.sh', 'postgresql') };
+  const files = {
+    'check.sh': checkScript(old, target),
+    'prove.sh': scriptFile('engines/postgresql/prove.sh', { volume }),
+    ...steps.files,
+  };
+  if (target.replicas === 1) return { ...steps, forth, files };
+  const { name, namespace } = primary;
+  const others = Array.from({ length: target.replicas - 1 }, (_, index) => `${name}-${index + 1}`);
   return {
     ...steps,
-    forth: { ...steps.forth, proof: proofStep(primary, 'prove.sh', 'postgresql') },
-    files: {
-      'check.sh': checkScript(old, target),
-      'prove.sh': scriptFile('engines/postgresql/prove.sh', { volume }),
-      ...steps.files,
-    },
+    forth,
+    back: { ...steps.back, beforeStop: ['sh switch-back.sh'] },
+    files: { ...files, 'switch-back.sh': scriptFile('engines/postgresql/switch-back.sh', { namespace, name, others }) },
+    created: PATRONI_STORE.map((suffix) => `configmap/${name}-${suffix}`),
   };
 }
 
@@ -79,7 +91,7 @@ function renameSteps(primary: ChartWorkload, old: OldServer, folder: string): En
     back: {
       move: {
         words: 'Rename the data directory, and give it to its old user.',
-        script: inlineScript('engines/postgresql/move-back.sh', { folder, owner }),
+        script: inlineScript('engines/postgresql/move-back.sh', { folder, owner, name: primary.name }),
         owner,
       },
       proof: proofStep(primary, 'prove-back.sh'),

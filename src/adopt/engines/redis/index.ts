@@ -82,7 +82,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       domain: sentinel?.domain,
       authentication: password ? undefined : false,
       configuration: {
-        maxmemory: commented('No limit, as before. Without this line, it is three quarters of the memory limit.', '0'),
+        maxmemory: commented('No limit, as before. Without this line, it is 40% of the memory limit.', '0'),
         ...settings.single,
         appendonly: old.isAppendOnly
           ? undefined

@@ -1,7 +1,7 @@
 /** Decisions that all engines with an AsEmptyDatabase share. */
 import { versionOf } from './bitnami';
 import { compared, parsed } from '../../../images/versions';
-import { commented, type Props } from '../../program/code';
+import { commented, type Props, call } from '../../program/code';
 import type { MountedFile, ChartWorkload } from '../../release/chart-workload';
 import type { Fate } from '../../release/ledger';
 import { emptyDatabaseName } from '../../translate/empty-database';
@@ -101,8 +101,10 @@ export function takeSettings(settings: readonly Setting[], own: RegExp): { [name
 /** A new Secret, because `helm uninstall` deletes the Secret of the release. */
 export function newSecret(server: ChartWorkload, kind: 'credentials' | 'tls', keys: string): Props {
   const name = `${emptyDatabaseName(server)}-${kind}`;
-  server.ledger.note(server.set, `${kind}SecretName`, 'open', `create the Secret ${name} with ${keys}`, server.path);
-  return { [`${kind}SecretName`]: commented(`Create it first, with ${keys}.`, name) };
+  const [property, value] =
+    kind === 'tls' ? ['tlsSecretName', name] : ['credentials', call('Credentials.fromSecretName', name)];
+  server.ledger.note(server.set, property, 'open', `create the Secret ${name} with ${keys}`, server.path);
+  return { [property]: commented(`Create it first, with ${keys}.`, value) };
 }
 
 export const newCertificate = (server: ChartWorkload): Props =>
