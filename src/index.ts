@@ -19,6 +19,7 @@ export { Defaults } from './constructs/model/options/defaults';
 export { InitialData } from './constructs/model/options/initial-data';
 export type {
   BackupChoiceOptions,
+  FromArchiveOptions,
   FromBackupsOptions,
   FromDumpOptions,
   FromServerOptions,

@@ -155,6 +155,7 @@ const RESTORES: Suite = {
   minutes: 60,
   parts: [
     onNodes('drill', [`drill/@(${BETA}|continuous|incidents).suite.ts`]),
+    onNodes('earlier-backups', ['updates/backups.suite.ts']),
     onNodes('buckets', ['imports/buckets.suite.ts'], { needs: ['nodes', 'go', 'busybox'] }),
   ],
 };

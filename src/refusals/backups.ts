@@ -85,8 +85,7 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     id: 'backup-owners-differ',
     problem: 'Databases with the same name in several namespaces have backups here. The log has the newest of each.',
     steps: [
-      { text: 'Write the namespace that you want in initialData, or in restore.fromNamespace.' },
-      { text: 'For recover.sh, add it after the time.' },
+      { text: 'Write the namespace that you want in initialData.' },
       { text: 'Backups from before 1.4.0 have no namespace: write one of them in the option file.' },
       { text: 'Then give each database a path of its own.' },
     ],
@@ -123,30 +122,32 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
   {
     id: 'archive-no-base-backup',
     problem: 'There is no base backup of $source_name from before $wanted.',
-    steps: [{ text: 'Name a later time, or restore a dump. Each run of backup adds a base backup.' }],
+    steps: [{ text: 'Write a later time or another name in initialData, or restore a dump.' }],
   },
   {
     id: 'archive-histories-differ',
     problem: 'The archive has several histories of $source_name. The newest may be of a server that started empty.',
     steps: [
-      { text: 'Specify a recovery target time from before the data was lost. For the newest history, that is: now' },
+      { text: 'Write a time from before the data was lost in initialData.' },
+      { text: 'To replay the newest history, move the other directories of that database out of the archive.' },
     ],
   },
   {
     id: 'archive-writers-alternate',
-    problem: 'Two databases called $NAME have written to this archive, so $base may lead to the data of the other.',
+    problem:
+      'Two databases called $source_name have written to this archive, so $base may lead to the data of the other.',
     steps: [
       { text: 'If the other database has a directory of its own in the archive, move that elsewhere.' },
-      { text: 'Otherwise write a dump in restore.file.' },
+      { text: 'Otherwise restore a dump.' },
     ],
   },
   {
     id: 'archive-incomplete',
-    problem: 'The archive of $NAME cannot be replayed up to $POINT_IN_TIME. The log has the last transaction.',
+    problem: 'The archive cannot be replayed up to $POINT_IN_TIME. The log has the last transaction.',
     steps: [
       { text: 'If the source still runs, wait until it has archived its WAL. Put back a missing or damaged segment.' },
-      { text: 'To give up all later writes, name the exact time of that transaction.' },
-      { text: 'To replay a whole archive, write latest in place of the time.' },
+      { text: 'To give up all later writes, write the exact time of that transaction in initialData.' },
+      { text: 'To replay a whole archive, leave the time out.' },
     ],
   },
 ];

@@ -16,7 +16,7 @@ export interface BucketDumps {
 }
 
 export interface InitialSource {
-  readonly kind: 'backups' | 'dump' | 'server';
+  readonly kind: 'backups' | 'archive' | 'dump' | 'server';
   /** Such as `shop.dump in s3://backups`. */
   readonly description: string;
   /** For an import, such as `shop from shop_production`. */
@@ -60,7 +60,7 @@ export function readInitialSource(helpers: readonly PodGroup[]): InitialSource |
   const pod = helpers.find(({ role }) => role === 'restore')?.spec;
   const task = pod && containerNamed(pod, 'restore');
   const kind = task && valueOf(task, INITIAL_DATA_VARIABLE);
-  if (kind !== 'backups' && kind !== 'dump' && kind !== 'server') return undefined;
+  if (kind !== 'backups' && kind !== 'archive' && kind !== 'dump' && kind !== 'server') return undefined;
   const rows = (valueOf(task!, 'TARGETS') ?? '').split('\n').map((line) => line.split('\t'));
   const databases = rows
     .filter(([type]) => type === 'database')
@@ -71,12 +71,15 @@ export function readInitialSource(helpers: readonly PodGroup[]): InitialSource |
 function describeSource(pod: PodSpec, task: Container): string {
   const secret = volumeNamed(pod, 'source-url')?.secret?.secretName;
   if (secret !== undefined) return `the server in the Secret ${secret}`;
-  const place = bucketOf(containerNamed(pod, 'download')) ?? `the claim ${claimOfDumps(pod)}`;
-  return `${valueOf(task, 'FILE') || describeChoice(task)} in ${place}`;
+  const claim = volumeNamed(pod, 'wal')?.persistentVolumeClaim?.claimName ?? claimOfDumps(pod);
+  const place = bucketOf(containerNamed(pod, 'download')) ?? `the claim ${claim}`;
+  const isArchive = valueOf(task, INITIAL_DATA_VARIABLE) === 'archive';
+  return `${(!isArchive && valueOf(task, 'FILE')) || describeChoice(task, isArchive)} in ${place}`;
 }
 
-function describeChoice(task: Container): string {
+function describeChoice(task: Container, isArchive: boolean): string {
   const [namespace, time] = [valueOf(task, 'FROM_NAMESPACE'), valueOf(task, 'UNTIL')];
   const name = [namespace, valueOf(task, 'FROM_NAME') ?? valueOf(task, 'NAME')].filter(Boolean).join('/');
+  if (isArchive) return `the WAL archive of ${name} up to ${time ?? 'its end'}`;
   return time === undefined ? `the newest backup of ${name}` : `the last backup of ${name} up to ${time}`;
 }

@@ -23,7 +23,11 @@ export function checkInitialData(where: Construct, initialData: InitialData, eng
   const spec = initialData._spec;
   if (isImport(spec)) checkImport(where, spec, engine);
   if (spec.source === 'server') return checkServer(where, spec);
-  const isInClaim = 'claim' in spec;
+  if (spec.source === 'archive' && (spec.bucket === undefined) === (spec.claim === undefined)) {
+    const wrong = `initialData has ${spec.bucket ? 'a bucket and a claim' : 'no bucket and no claim'}`;
+    refuse(where, wrong, 'the restore reads one archive', 'Write either the bucket or the claim with the archive');
+  }
+  const isInClaim = 'claim' in spec && spec.bucket === undefined;
   if (isInClaim) requireClaim(where, 'initialData', spec.claim!);
   else checkBucket(where, 'initialData', spec.bucket!);
   requireName(where, 'the encryptionSecretName of initialData', spec.encryptionSecretName, dnsSubdomain);

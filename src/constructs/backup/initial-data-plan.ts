@@ -19,6 +19,7 @@ import { refuse } from '../validation/refuse';
 import { values } from '../workload/container-parts';
 
 const STEPS = '/steps';
+const ARCHIVE = '/archive';
 
 /** An import reads all of its source at each attempt. */
 const RETRIES = 3;
@@ -35,9 +36,10 @@ export function restoreJobOf(where: Construct, { engine, initialData }: Stateful
 
 function planInitialData(servers: Servers, spec: InitialDataSpec): TaskPlan {
   const { profile, scope, workload } = servers;
-  const plan = isImport(spec) ? planImport(servers, spec) : planOwnDump(servers, spec);
-  const download = planDownload(servers, spec);
-  const source = isImport(spec) ? spec.source : 'backups';
+  const planRestore = spec.source === 'archive' ? planReplay : planOwnDump;
+  const plan = isImport(spec) ? planImport(servers, spec) : planRestore(servers, spec);
+  const download = plan.download ?? planDownload(servers, spec);
+  const source = spec.source === 'own-dump' ? 'backups' : spec.source;
   const variables: { [name: string]: string } = { NAME: workload.name, FOLDER: BACKUPS, FILE: fileOf(spec) };
   const mounts = [...(plan.mounts ?? [])];
   const checksFirst = download !== undefined && profile.restore.checksFirst;
@@ -57,18 +59,45 @@ function planInitialData(servers: Servers, spec: InitialDataSpec): TaskPlan {
   };
 }
 
-function planOwnDump(servers: Servers, { claim, file, name, namespace, scratchClaim, time }: RestoreSpec): TaskPlan {
-  const { engine, request, scope, workload } = servers;
-  const task = engine.restore(workload, request);
-  if (file === undefined) requireNamedFile(servers);
+/** The variables with which the scripts choose among the backups. */
+function choiceOf({ name, namespace, time }: RestoreSpec): TaskPlan['ownership'] {
   const choice = Object.entries({ FROM_NAME: name, FROM_NAMESPACE: namespace, UNTIL: time });
   const given = choice.flatMap(([variable, value]) => (value === undefined ? [] : [[variable, value]]));
-  return {
-    role: 'restore',
-    task,
-    mounts: [mountDumps(scope, 'restore', claim ?? scratchClaim)],
-    ownership: { ...ownerVariable(), ...values(Object.fromEntries(given)) },
+  return { ...ownerVariable(), ...values(Object.fromEntries(given)) };
+}
+
+function planOwnDump(servers: Servers, spec: RestoreSpec): TaskPlan {
+  const { engine, request, scope, workload } = servers;
+  const task = engine.restore(workload, request);
+  if (spec.file === undefined) requireNamedFile(servers);
+  const mounts = [mountDumps(scope, 'restore', spec.claim ?? spec.scratchClaim)];
+  return { role: 'restore', task, mounts, ownership: choiceOf(spec) };
+}
+
+function planReplay(servers: Servers, spec: RestoreSpec): TaskPlan {
+  const { engine, request, scope, workload } = servers;
+  const { bucket, claim, scratchClaim, time = 'latest' } = spec;
+  const support =
+    engine._archiveSupport(workload, request) ??
+    refuse(
+      scope,
+      `the engine ${engine.applicationName} has InitialData.fromArchive`,
+      'only PostgreSQL has written such an archive',
+      'Write InitialData.fromBackups or InitialData.fromBackupsInClaim',
+    );
+  const mounts = [mountDumps(scope, 'restore', scratchClaim)];
+  if (claim) {
+    const volume = kplus.Volume.fromPersistentVolumeClaim(scope, 'Archive', claim, { name: 'wal', readOnly: true });
+    mounts.push({ path: ARCHIVE, volume, readOnly: true });
+  }
+  const variables = {
+    FILE: `${workload.name}-from-archive.sql.gz`,
+    SCRATCH: `${BACKUPS}/.recovery-of-${workload.name}`,
+    POINT_IN_TIME: time,
+    ...(claim && { ARCHIVE }),
   };
+  const download = bucket && bucketTransfer(servers, 'restore', { bucket }, support.download);
+  return { role: 'restore', task: support.restore, mounts, variables, ownership: choiceOf(spec), download };
 }
 
 function planDownload(servers: Servers, spec: InitialDataSpec): Transfer | undefined {

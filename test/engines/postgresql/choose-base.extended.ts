@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Credentials, Engine } from '../../../src';
+import { Bucket, Engine, InitialData } from '../../../src';
 import { temporaryFolder } from '../../cli/fake';
-import { backupClaim, synthesized } from '../shared/synthesized';
+import { synthesized } from '../shared/synthesized';
 import { taskContainer } from '../shared/task-container';
 
 const folder = temporaryFolder();
@@ -18,18 +18,12 @@ const PRODUCTION: Base = [A, 'production'];
 const STAGING: Base = [B, 'staging'];
 const pathOf = ([history]: Base, day: number): string => `db-archive/${history}/base-2020010${day}T000000Z`;
 
-/** Recovers to noon of a day, with one base backup at each midnight. */
-function download(bases: Base[], day: number, fromNamespace?: string): string {
-  const objectStore = { path: 'bucket', secretName: 'store' };
-  const restore = { claim: backupClaim(), objectStore, pointInTime: `2020-01-0${day}T12:00:00.5Z`, fromNamespace };
+/** Recovers to noon of a day or to the end, with one base backup at each midnight. */
+function download(bases: Base[], day?: number, namespace?: string): string {
+  const time = day === undefined ? undefined : `2020-01-0${day}T12:00:00.5Z`;
+  const initialData = InitialData.fromArchive({ bucket: Bucket.s3('bucket'), name: 'db', namespace, time });
   const engine = Engine.postgresql({ version: '17' });
-  const objects = synthesized({
-    name: 'db',
-    engine,
-    replicas: 1,
-    credentials: Credentials.fromSecretName('passwords'),
-    restore,
-  });
+  const objects = synthesized({ name: 'restored', engine, replicas: 1, initialData });
   const { program, args, env } = taskContainer(objects, 'restore', 'download');
   const files = bases.flatMap((base, index) => {
     const names = base[1] ? ['label', `owner-${base[1]}`] : ['label'];
@@ -61,7 +55,12 @@ test('passes over the later base backup of another owner', () => {
   expect(download([PRODUCTION, STAGING], 2, 'production')).toContain(pathOf(PRODUCTION, 1));
 });
 
-test.each<{ id: string; bases: Base[]; day: number; from?: string }>([
+test('the end is that of the only history of the owner', () => {
+  expect(download([PRODUCTION, PRODUCTION, STAGING], undefined, 'production')).toContain(pathOf(PRODUCTION, 2));
+});
+
+test.each<{ id: string; bases: Base[]; day?: number; from?: string }>([
+  { id: 'archive-histories-differ', bases: [PRODUCTION, [B, 'production']] },
   { id: 'backup-owners-differ', bases: [PRODUCTION, STAGING], day: 2 },
   { id: 'backup-owners-differ', bases: [[A], STAGING], day: 2 },
   { id: 'archive-no-base-backup', bases: [], day: 1 },

@@ -79,6 +79,51 @@ export interface FromBackupsOptions extends BackupChoiceOptions {
   readonly scratchClaim?: kplus.IPersistentVolumeClaim;
 }
 
+/** Options of `InitialData.fromArchive`. Write either `bucket` or `claim`. */
+export interface FromArchiveOptions extends InitialDataOptions {
+  /**
+   * The bucket and the path that were the `objectStore` of the backups.
+   *
+   * @default - the archive is in `claim`
+   */
+  readonly bucket?: Bucket;
+
+  /**
+   * The PVC that was the `archive`. It is mounted read-only.
+   *
+   * @default - the archive is in `bucket`
+   */
+  readonly claim?: kplus.IPersistentVolumeClaim;
+
+  /**
+   * The name of the database that has written the archive.
+   *
+   * @default - the name of this database
+   */
+  readonly name?: string;
+
+  /**
+   * The namespace of that database, if several with its name have written to the archive.
+   *
+   * @default - the only one, or this database's own if all others are older. Otherwise the restore fails and lists them
+   */
+  readonly namespace?: string;
+
+  /**
+   * The recovery target time in UTC, such as `2026-01-02T03:04:05Z`.
+   *
+   * @default - the end of the archive
+   */
+  readonly time?: string;
+
+  /**
+   * A PVC with room for the data, a dump of them, and the WAL from a bucket, if the disk of a node lacks that.
+   *
+   * @default - an `emptyDir`
+   */
+  readonly scratchClaim?: kplus.IPersistentVolumeClaim;
+}
+
 /** Options of an import, which loads a dump or a server into the databases of `addDatabase`. */
 export interface ImportOptions extends InitialDataOptions {
   /**
@@ -158,7 +203,7 @@ export type FilePlace =
  */
 export type InitialDataSpec =
   | ({ readonly source: 'backups'; readonly bucket: Bucket; readonly claim?: undefined } & FromBackupsOptions)
-  | ({ readonly source: 'own-dump' } & FilePlace & FromBackupsOptions)
+  | ({ readonly source: 'own-dump' | 'archive' } & FilePlace & FromBackupsOptions)
   | ({ readonly source: 'dump'; readonly file: string } & FilePlace & FromDumpOptions)
   | ({ readonly source: 'server' } & FromServerOptions);
 
@@ -185,6 +230,14 @@ export class InitialData {
       { claim, ...options },
       new InitialData({ ...options, source: 'own-dump', claim }),
     );
+  }
+
+  /**
+   * Replays the WAL that the option `archive` of PostgreSQL has written, up to release 1.7.0 of this library. The new
+   * database needs the major version of the old one.
+   */
+  public static fromArchive(options: FromArchiveOptions): InitialData {
+    return madeBy('fromArchive', options, new InitialData({ ...(options as FilePlace), source: 'archive' }));
   }
 
   /**

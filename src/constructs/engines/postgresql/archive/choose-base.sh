@@ -2,7 +2,7 @@
 # before the time, which is `latest` or such as 2026-01-02T03:04:05Z, or refuses. A file `owner-NAMESPACE` names the
 # owner of a base backup.
 #
-# Variables: those of select-owner.sh.
+# Variables: FROM_NAME (the database that wrote the archive, if it is not NAME), and those of select-owner.sh.
 # Also uses the variable NAME, and the function refuse.
 
 #include ../../../toolkit/dumps/select-owner.sh
@@ -34,17 +34,19 @@ has_two_writers() {
 
 choose_base() {
   limit=base-$(echo "$1" | sed 's/[-:]//g; s/\.[0-9]*//; s/latest/9/')
+  source_name=${FROM_NAME:-$NAME}${FROM_NAMESPACE:+ in $FROM_NAMESPACE}
   described=$(describe_bases)
   selected=$(echo "$described" | select_owner) || return
   chosen=$(echo "$selected" | awk -F '[ /]' -v owner="${selected%% *}" -v limit="$limit" \
     '($1 == owner || $1 == "(unknown)") && $3 <= limit && !found++')
   if [ -z "$chosen" ]; then
-    source_name=$NAME${FROM_NAMESPACE:+ in $FROM_NAMESPACE} wanted=$1
+    wanted=$1
     refuse archive-no-base-backup
     return 1
   fi
   owner=${chosen% *} base=${chosen#* }
   if echo "$described" | has_two_writers "$owner" "${base%/*}"; then refuse archive-writers-alternate; return 1; fi
+  if [ "$1" = latest ] && echo "$selected" | grep -qv " ${base%/*}/"; then refuse archive-histories-differ; return 1; fi
   echo "The base backup is $base, of the namespace $owner." >&2
   echo "$base"
 }

@@ -2,7 +2,7 @@
 # which gets the options and no setting of the source. It leaves that server running, and sets `last_transaction`.
 # Unless the server has every transaction up to POINT_IN_TIME, it refuses and exits.
 #
-# Variables: NAME, SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z). Needs refuse.sh.
+# Variables: SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z). Needs refuse.sh.
 
 #include ../server/first-segment.sh
 #include restore-command.sh
