@@ -44,6 +44,6 @@ function main(given: readonly string[]): void {
   if (isCheck) console.log(`Up to date: ${chosen.map((each) => each.name).join(', ')}.`);
 }
 
-// Generators synthesize many programs that get a warning, such as those without `defaults`.
+// Generators synthesize many programs that get a warning, such as those without a client.
 process.removeAllListeners('warning');
 runMain(main);

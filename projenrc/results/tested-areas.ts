@@ -28,7 +28,7 @@ const AREAS: readonly Area[] = [
   },
   {
     area: 'updates of the library',
-    tested: 'earlier defaults, other modes and older releases',
+    tested: 'other modes, and the volumes of older releases',
     untested: '',
     files: ['updates/*'],
   },

@@ -55,7 +55,7 @@ export function readBucketDumps(helpers: readonly PodGroup[]): BucketDumps | und
   return { place, retention: valueOf(upload!, 'RETENTION_DAYS'), encryption };
 }
 
-/** Undefined without such a Job, also for the deprecated `restore`. */
+/** Undefined without a Job of `initialData`. */
 export function readInitialSource(helpers: readonly PodGroup[]): InitialSource | undefined {
   const pod = helpers.find(({ role }) => role === 'restore')?.spec;
   const task = pod && containerNamed(pod, 'restore');

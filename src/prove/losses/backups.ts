@@ -70,8 +70,7 @@ export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: T
   }
   if (backups.archive === 'object store' || (backups.archive === 'claim' && !loss.takesClaims)) {
     const why = because('the archive lacks the last minutes');
-    const recovery =
-      backups.archive === 'claim' ? 'recover from the archive' : "add restore with pointInTime: 'latest'";
+    const recovery = 'add initialData: InitialData.fromArchive';
     return { writes: 'latest lost', why, better: loss.better, acts: 'you', recovery };
   }
   return {

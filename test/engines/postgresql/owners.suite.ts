@@ -1,6 +1,5 @@
 /** Goal: an update of the library leaves the roles, owners and rights that an administrator has changed by hand. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
 import { Cron } from 'cdk8s';
 import { STANDALONE } from './variants';
 import { ask } from './sql';
@@ -8,8 +7,7 @@ import { POSTGRESQL } from './target';
 import { untilAnswer, untilLogged } from './waits';
 import { Backups, InitialData } from '../../../src';
 import { releasedLibrary } from '../../disasters/released-library';
-import { ROOT } from '../../docs/manual';
-import { blocksOf } from '../../docs/page';
+import { snippet } from '../../docs/manual';
 import { combine, Edit } from '../../fixture/example';
 import { Fixture } from '../../fixture/fixture';
 import { ownSecrets } from '../../fixture/program';
@@ -23,9 +21,8 @@ const BY_HAND = `CREATE ROLE migrator LOGIN; CREATE ROLE tenant; GRANT tenant TO
   CREATE TABLE notes AS SELECT generate_series(1, 3) AS id; ALTER TABLE notes ENABLE ROW LEVEL SECURITY;
   CREATE POLICY first ON notes USING (id = 1); GRANT SELECT ON notes TO shop`;
 
-const [FIND, REPAIR] = blocksOf(readFileSync(join(ROOT, 'docs/how-to/update-the-library.md'), 'utf8'))
-  .filter(({ language }) => language === 'sql')
-  .map(({ text }) => text);
+const FIND = snippet('how-to/update-the-library', 'SELECT datname');
+const REPAIR = snippet('how-to/update-the-library', 'BEGIN');
 const claim = backupClaim();
 
 const ownedBy = (user: string): Edit => ({
