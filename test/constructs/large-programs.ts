@@ -1,6 +1,6 @@
 /** Programs whose objects grow with one number. They are JavaScript for `run`. */
 export const database = (engine = '', props = ''): string => `const db = new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_7, engine: Engine.postgresql({ version: '17', ${engine} }), replicas: 3, storage: Size.gibibytes(10), ${props} });`;
+  engine: Engine.postgresql({ version: '17', ${engine} }), replicas: 3, storage: Size.gibibytes(10), ${props} });`;
 
 const WORKLOAD = "const set = new StatefulWorkload(chart, 'set', { replicas: 1 });";
 

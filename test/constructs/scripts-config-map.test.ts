@@ -1,4 +1,4 @@
-/** Goal: from `Defaults.V1_4` on, a reviewer can skip the scripts, and an operator can read them. */
+/** Goal: a reviewer can skip the scripts, and an operator can read them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Chart, ChartProps, Size, Testing, Yaml, YamlOutputType } from 'cdk8s';

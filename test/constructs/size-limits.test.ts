@@ -124,6 +124,6 @@ test.each([
 
 test('too many servers are refused before an engine lists them', () => {
   const program = `new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_7, engine: Engine.nats({ version: '2.14.7' }), replicas: 2 ** 31 - 1, storage: Size.gibibytes(1) });`;
+    engine: Engine.nats({ version: '2.14.7' }), replicas: 2 ** 31 - 1, storage: Size.gibibytes(1) });`;
   expect(() => synthesized(program)).toThrow('a database has at most 1000 servers');
 });

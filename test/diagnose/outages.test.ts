@@ -9,8 +9,8 @@ import { backupClaim } from '../engines/shared/synthesized';
 
 const ORDINALS = [0, 1, 2];
 const ago = (seconds: number): string => new Date(Date.parse(NOW) - seconds * 1000).toISOString();
-const PATRONI = Engine.postgresql({ version: '17', failover: {} });
-const FIXED_PRIMARY = Engine.postgresql({ version: '17' });
+const PATRONI = Engine.postgresql({ version: '17' });
+const FIXED_PRIMARY = Engine.mysql({ version: '9.7', asynchronous: true });
 const VALKEY = Engine.valkey({ version: '9.1' });
 
 function synthesize(engine: DatabaseEngine, add?: (database: StatefulDatabase) => unknown): any[] {
@@ -103,7 +103,7 @@ test('a lost copy is named, with the container of the server and not its proxy',
 
 test('a refused password of our own server gets no advice for other images', () => {
   const failure = event('postgresql', 'Unhealthy', 'Readiness probe failed: password authentication failed');
-  const text = answer(FIXED_PRIMARY, (pods) => makeUnready(pods[1], 900), [failure]);
+  const text = answer(PATRONI, (pods) => (promote(pods[0]), makeUnready(pods[1], 900)), [failure]);
   expect(text).toContain('password authentication failed');
   expect(text).not.toContain('old password');
 });
@@ -161,13 +161,13 @@ describe('a server that is ready again', () => {
   });
 
   test('was killed by its liveness probe', () => {
-    const kill = event('postgresql', 'Killing', 'Container postgresql failed liveness probe, will be restarted', 91);
+    const kill = event('mysql', 'Killing', 'Container mysql failed liveness probe, will be restarted', 91);
     expect(answer(FIXED_PRIMARY, killed('Error', 90), [kill])).toMatch(/^UNDECIDED db .*db-1.*livenessProbe/);
   });
 });
 
 describe('a migration', () => {
-  const objects = synthesize(FIXED_PRIMARY, (database) =>
+  const objects = synthesize(PATRONI, (database) =>
     database.addDatabase('shop').addMigration({ image: 'shop:1', command: ['migrate'] }),
   );
   const job = objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.includes('migrate'));

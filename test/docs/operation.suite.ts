@@ -45,10 +45,8 @@ test.concurrent(
   withCluster(async (cluster) => {
     await deploy(cluster, snippet('how-to/declare-databases-and-roles', 'const orders'), 1);
     expect(await cluster.type(snippet('reference/cluster-profile', 'kubectl get'))).toContain('storageclass');
-    await cluster.type(`cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; echo key | tee AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY ACCESS_KEY_ID > SECRET_ACCESS_KEY
-    ${snippet('how-to/run-a-database', 'kubectl create secret')}
-    kubectl delete secret store
-    ${snippet('how-to/earlier-backups', 'kubectl create secret')}`);
+    await cluster.type(`cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; echo key | tee AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+    ${snippet('how-to/run-a-database', 'kubectl create secret')}`);
     const live = await cluster.type(
       snippet('how-to/unstick-a-rollout', 'kubectl get all', { ' | npx --no cdk8s-stateful diagnose': '' }),
     );

@@ -29,9 +29,9 @@ class Database {
   private readonly pod: any;
   private readonly text: string;
 
-  constructor(engine: string, options = '', defaults = 'V1_7') {
+  constructor(engine: string, options = '') {
     const [{ text }] = snippets(`reference/engines/${engine}`, 'typescript');
-    this.objects = synthesized(text.replace('({ version', `({ ${options} version`).replace('V1_7', defaults));
+    this.objects = synthesized(text.replace('({ version', `({ ${options} version`));
     this.pod = this.objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
     this.text = joinLines(stringsIn(this.objects).join('\n'));
   }
@@ -91,7 +91,6 @@ test.each([
   database.expectPrinted('members-silent', shown, { POD_NAME: 'shop-0', OVERRIDE, CONTAINER });
 });
 
-// operation.suite.ts types the command for PostgreSQL.
 test.each([
   ['valkey', 'sentinel: false,', snippet('how-to/recover-a-database', 'take-over-valkey')],
   ['mysql', 'asynchronous: true,', snippet('how-to/recover-a-database', 'take-over-mysql')],
@@ -118,17 +117,12 @@ test('Valkey goes on without a majority', () => {
 });
 
 test.each([
-  ['replicas-silent', 'orders-0', snippet('how-to/earlier-defaults', 'replicas-silent')],
   ['other-history', 'orders-2', snippet('how-to/recover-a-database', 'other-history')],
-  ['archive-has-data', 'orders-0', snippet('how-to/earlier-backups', 'archive-has-data')],
-  ['data-only-in-archive', 'orders-0', snippet('how-to/earlier-backups', 'archive-has-data')],
   ['data-lost', 'orders-0', snippet('how-to/recover-a-database', 'restart-servers')],
   ['data-lost', 'orders-0', snippet('how-to/recover-a-database', 'start-empty')],
 ])('PostgreSQL: %s', (id, POD_NAME, shown) => {
-  const database = new Database('postgresql', 'archive: backups,', 'V1_3, credentials: Credentials.generated()');
-  const CLOSED = database.variable('PGDATA') + database.find(/closed_file\(\).*?echo "\$PGDATA(.+?)"/);
-  const SERVER_LABELS = database.variable('LABELS', 'record');
-  database.expectPrinted(id, shown, { POD_NAME, CLOSED, SERVER_LABELS, SOURCE_NAME: 'orders' });
+  const database = new Database('postgresql');
+  database.expectPrinted(id, shown, { POD_NAME, SERVER_LABELS: database.variable('LABELS', 'record') });
 });
 
 test.each([

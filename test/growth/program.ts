@@ -7,7 +7,7 @@ const POSTGRESQL = "engine: Engine.postgresql({ version: '17' })";
 
 export const database = (props: readonly string[], statements = ''): any[] =>
   synthesized(`const db = new StatefulDatabase(chart, 'db', {
-    ...{ defaults: Defaults.V1_7, ${POSTGRESQL}, replicas: 3, storage: Size.gibibytes(10) }, ${props.join(', ')} }); ${statements}`);
+    ...{ ${POSTGRESQL}, replicas: 3, storage: Size.gibibytes(10) }, ${props.join(', ')} }); ${statements}`);
 
 export const workload = (claim: string, props = 'replicas: 2'): any[] =>
   synthesized(`const set = new StatefulWorkload(chart, 'db', { securityContext: { user: 1000 }, ${props} });

@@ -1,7 +1,7 @@
 /** A use of each struct of the public API, and a value for each of its fields. They are JavaScript for `run`. */
 
 const database = (props = '', engine = '') => `const db = new StatefulDatabase(chart, 'db', {
-  defaults: Defaults.V1_4, engine: Engine.postgresql({ version: '17', ${engine} }), replicas: 3, storage: Size.gibibytes(10), ${props} });`;
+  engine: Engine.postgresql({ version: '17', ${engine} }), replicas: 3, storage: Size.gibibytes(10), ${props} });`;
 const withShop = (code: string, props = '') => `${database(props)} const shop = db.addDatabase('shop');
   const api = new Deployment(chart, 'api', { containers: [{ name: 'first', image: 'api:1' }, { name: 'sample', image: 'other:1' }] }); ${code}`;
 const workload = (props = '', code = '') =>
@@ -19,14 +19,15 @@ export const USES: { readonly [struct: string]: string } = {
     for (const name of ['a', 'b']) new StatefulSet(chart, name, { metadata: { name }, containers: [{ image: 'app:1', portNumber: 80 }] });
     AnyStatefulSet.require(chart, { guarantees: [Guarantee.keepsVolumes()], name: 'a', FIELD })`,
   ApplicationOptions: withShop("shop.connect(api, { url: 'URL', FIELD })", TLS),
-  ApplicationDatabase: database('', "databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }]"),
+  ApplicationDatabase: database(
+    "engine: Engine.cassandra({ version: '5.0', databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }] })",
+  ),
   AtLeastReadyOptions: `${database()} db.require(Guarantee.atLeastReady(2, { FIELD }))`,
   Guards: database('guards: { FIELD }'),
   AzureBucketOptions: database(
     "backups: Backups.toBucket(Bucket.azure({ name: 'bucket', account: 'shop', secretName: 'store', FIELD }))",
   ),
   BackupChoiceOptions: ofMysql(database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`)),
-  BackupOptions: database(`backup: { schedule: Cron.daily(), claim: ${claim('a')}, FIELD }`),
   BackupsOptions: database(`backups: Backups.toBucket(${BUCKET}, { FIELD })`),
   BucketBackupOptions: ofMysql(database(`backups: Backups.toBucket(${BUCKET}, { FIELD })`)),
   BucketOptions: ofMysql(
@@ -50,6 +51,7 @@ export const USES: { readonly [struct: string]: string } = {
   ExternalSecretOptions: database(
     "credentials: Credentials.fromExternalSecret({ storeName: 'vault', remoteKey: 'db', FIELD })",
   ),
+  FromArchiveOptions: database(`initialData: InitialData.fromArchive({ claim: ${claim('a')}, FIELD })`),
   FromBackupsOptions: ofMysql(database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`)),
   FromDumpOptions: withShop('', `initialData: InitialData.fromDump(${BUCKET}, 'a.sql', { FIELD })`),
   FromServerOptions: withShop('', "initialData: InitialData.fromServer({ urlSecretName: 'old', FIELD })"),
@@ -66,18 +68,13 @@ export const USES: { readonly [struct: string]: string } = {
   MigrationOptions: withShop("shop.addMigration({ image: 'api:1', url: 'URL', FIELD })"),
   NamedServiceOptions: `${database()} db.addService('old', { ports: [{ port: 5432 }], FIELD })`,
   NodeZonesOptions: database('zones: Zones.fromNode({ FIELD })'),
-  ObjectStore: database(
-    `backup: { schedule: Cron.daily(), claim: ${claim('a')}, objectStore: { path: 'a', secretName: 'a', FIELD } }`,
-  ),
   PasswordOptions: `${database()} db.addDatabase('shop', { passwordVersion: 3, FIELD })`,
   PersistentVolumeClaimRetentionPolicy: database('persistentVolumeClaimRetentionPolicy: { FIELD }'),
   PoolerOptions: withShop('db.addPooler({ FIELD })'),
-  PostgresqlDatabase: database('', "databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }]"),
   PostgresqlFailover: database('', 'failover: { FIELD }'),
   PostgresqlUpgrade: database('', "upgradeFrom: { version: '16', FIELD }"),
   DashboardOptions: `${database()} db.addDashboard({ FIELD })`,
   PrometheusOptions: `${database()} db.addAlerts({ FIELD })`,
-  RestoreOptions: database(`restore: { claim: ${claim('a')}, FIELD }`, `archive: ${claim('b')}`),
   RollingUpdateOptions: workload(
     "kubernetes: KubernetesVersion.of('1.37'), updateStrategy: UpdateStrategy.rollingUpdate({ FIELD })",
   ),
@@ -100,6 +97,7 @@ export const USES: { readonly [struct: string]: string } = {
 
 /** For the fields that need another database than their struct has above. */
 export const OTHER_USES: { readonly [field: string]: string } = {
+  bucket: database(`initialData: InitialData.fromArchive({ bucket: ${BUCKET}, FIELD })`),
   history: database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`),
   time: database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`),
   withoutTls: withShop('shop.connect(api, { FIELD })'),
@@ -117,6 +115,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'Access': 'Access.READ_ONLY',
   'AntiAffinity': 'AntiAffinity.NONE',
   'ApiObjectMetadata': "{ labels: { sample: 'a' } }",
+  'Bucket': "Bucket.s3({ name: 'sample', region: 'eu', secretName: 'store' })",
   'ClaimRetention': 'ClaimRetention.DELETE',
   'ConditionalSettings': "{ env: { SAMPLE: 'a' } }",
   'ConnectionSecretKeys': "{ url: 'sample' }",
@@ -133,7 +132,6 @@ export const VALUES: { readonly [key: string]: string } = {
   'Operation[]': '[Operation.DRAIN]',
   'runbookUrl': "'https://example.com'",
   'IConstruct[]': "[new Deployment(chart, 'worker', { containers: [{ image: 'api:1' }] })]",
-  'ObjectStore': "{ path: 'a', secretName: 'a' }",
   'PersistentVolumeClaimRetentionPolicy': '{ whenDeleted: ClaimRetention.DELETE }',
   'PoolMode': 'PoolMode.SESSION',
   'ReadinessModel': 'ReadinessModel.ORDINAL_0',
@@ -173,7 +171,6 @@ export const VALUES: { readonly [key: string]: string } = {
   'loadBalancerSourceRanges': "['10.0.0.0/8']",
   'locale': "'C'",
   'oldestPasswordVersion': '3',
-  'pointInTime': "'2026-01-01T00:00:00Z', objectStore: { path: 'a', secretName: 'a' }",
   'pooled': 'false',
   'publishNotReadyAddresses': 'false',
   'time': "'2026-01-01T00:00:00Z'",

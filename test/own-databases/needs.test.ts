@@ -3,7 +3,7 @@ import { run } from './program';
 
 const warningsOf = (engine: string, props = '', account = ''): string[] =>
   run(`new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_4, engine: Engine.${engine}, replicas: 1, storage: Size.gibibytes(10), ${props}
+    engine: Engine.${engine}, replicas: 1, storage: Size.gibibytes(10), ${props}
   }).addDatabase('shop', { ${account} }).connect(new Deployment(chart, 'api', { containers: [{ image: 'api:1' }] }));`)
     .warnings;
 
@@ -41,8 +41,6 @@ test.each(['example.com/postgres:1.2.3', 'example.com/database:18', 'postgis/pos
   (image) => expect(warningsOf(postgresql(), `image: '${image}'`)).toEqual([]),
 );
 
-const FIXED = 'defaults: Defaults.V1_3, credentials: Credentials.generated(),';
-
 test.each([
   [postgresql("ssl: 'on'"), '', 'addCertificate()', "tlsSecretName: 'tls'"],
   [
@@ -53,7 +51,6 @@ test.each([
   ],
   ["valkey({ version: '9.1', configuration: { 'tls-port': '6379' } })", '', 'addCertificate()', "tlsSecretName: 'tls'"],
   ["valkey({ version: '9.1', configuration: { 'min-replicas-to-write': '2' } })", '', 'replicas: 3', 'replicas: 3'],
-  [postgresql("synchronous_standby_names: 'ANY 2 (*)'"), FIXED, 'replicas: 3', 'replicas: 3'],
 ])('%s needs another property', (engine, props, advice, remedy) => {
   expect(warningsOf(engine, props)).toEqual([expect.stringContaining(advice)]);
   expect(warningsOf(engine, props + remedy)).toEqual([]);

@@ -92,7 +92,7 @@ describe('changed code', () => {
 });
 
 describe.each(['', 'standalone: true,'])('a parameter of PostgreSQL with { %s }', (mode) => {
-  const DATABASE = `new StatefulDatabase(chart, 'db', { defaults: Defaults.V1_4, replicas: ${mode ? 1 : 3},
+  const DATABASE = `new StatefulDatabase(chart, 'db', { replicas: ${mode ? 1 : 3},
     storage: Size.gibibytes(1), engine: Engine.postgresql({ version: '17', ${mode} parameters: {} }) });`;
   const having = (parameters: object): any[] => run(changed(DATABASE, '{}', JSON.stringify(parameters))).objects;
 

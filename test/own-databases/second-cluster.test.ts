@@ -10,7 +10,7 @@ const stops = (old: string, written: string): string =>
     .join('\n');
 
 const database = (props: string): string =>
-  `new StatefulDatabase(chart, 'db', { defaults: Defaults.V1_4, storage: Size.gibibytes(10), ${props} })`;
+  `new StatefulDatabase(chart, 'db', { storage: Size.gibibytes(10), ${props} })`;
 
 describe('a scale-up of Valkey', () => {
   const valkey = (replicas: number, options = '', props = ''): string =>

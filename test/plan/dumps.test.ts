@@ -1,5 +1,5 @@
 /** Goal: `prove`, `plan` and `overview` know dumps in a bucket, and imports. */
-import { Chart, Cron, Duration, Size, Testing, Yaml } from 'cdk8s';
+import { Chart, Duration, Size, Testing, Yaml } from 'cdk8s';
 import { planOf } from './manifests';
 import {
   Backups,
@@ -15,7 +15,6 @@ import {
 import * as kplus from '../../src/constructs/kplus';
 import { losses, overview } from '../../src/jest';
 import { planText } from '../../src/report/plan/text';
-import { backupClaim } from '../engines/shared/synthesized';
 import { findingsBy } from '../prove/rules/database';
 
 type Props = Partial<StatefulDatabaseProps>;
@@ -39,16 +38,12 @@ function objectsOf(props: Props | ((chart: Chart) => Props), namespace = 'produc
 
 const yaml = (...args: Parameters<typeof objectsOf>): string => `${Yaml.stringify(...objectsOf(...args))}---\n`;
 
-const UPLOADED = {
-  backup: { schedule: Cron.daily(), claim: backupClaim(), objectStore: { path: 'backups/shop', secretName: 'store' } },
-};
 const EXPIRES = /WARNING.*deletes the dumps in s3:\/\/backups\/shop that the last 7 days/;
 const NO_WARNING = /^(?!.*WARNING)/;
 
 test.each<[string, Props | undefined, Props, RegExp]>([
   ['a lower retention', to(days(14)), to(days(7)), EXPIRES],
   ['the first retention', to(), to(days(7)), EXPIRES],
-  ['a retention for the path of objectStore', UPLOADED, to(days(7)), EXPIRES],
   ['a higher retention', to(days(7)), to(days(14)), NO_WARNING],
   ['the first backups', {}, to(days(7)), NO_WARNING],
   [

@@ -19,16 +19,17 @@ import { affectedBy } from '../../src/plan/report';
 
 type Props = Partial<StatefulDatabaseProps>;
 
-function database(props: Props = {}): string {
+function database(props: Props = {}, names: readonly string[] = []): string {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17' });
-  new StatefulDatabase(chart, 'db', {
+  const servers = new StatefulDatabase(chart, 'db', {
     engine,
     replicas: 3,
     storage: Size.gibibytes(10),
     credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
+  for (const name of names) servers.addDatabase(name, { credentials: Credentials.fromSecretName('shop') });
   return Testing.synth(chart)
     .map((each) => JSON.stringify(each))
     .join('\n---\n');
@@ -129,15 +130,6 @@ describe('a certificate', () => {
       expect.stringMatching(/^ROLLS/),
       expect.stringMatching(/^ROLLS db caution: .* the last standby/),
     ]);
-  });
-
-  test('rolls for PostgreSQL without failover, and the plan says when clients can encrypt', () => {
-    const [added, removed] = switches({}).map((rows) => rows.filter((row) => !row.startsWith('ROLLS')));
-    expect(added).toEqual([
-      expect.stringMatching(/^CHANGES db members: /),
-      expect.stringMatching(/^CHANGES db clients: /),
-    ]);
-    expect(removed).toEqual([expect.stringMatching(/^WARNING db loses: TLS/)]);
   });
 
   test('sends MongoDB to a restart of all pods, and not through allowTLS as for a chart', () => {
@@ -250,24 +242,20 @@ describe('the next release of PostgreSQL', () => {
 });
 
 describe('accounts', () => {
-  const shop = { name: 'shop', credentialsSecretName: 'shop' };
-  const at = (options: Partial<PostgresqlOptions>, more: Props = {}) =>
-    database({ engine: Engine.postgresql({ version: '17', ...options }), ...more });
+  const at = (names: string[], options: Partial<PostgresqlOptions> = {}) =>
+    database({ engine: Engine.postgresql({ version: '17', ...options }) }, names);
 
   test('another name of a database is stopped, and a second one is not', () => {
-    const store = { ...shop, name: 'store' };
-    expect(rowsOf(at({ databases: [shop] }), at({ databases: [store] }))[0]).toMatch(
-      /^BREAKS db data: the database store starts empty/,
-    );
-    expect(passes(at({ databases: [shop] }), at({ databases: [shop, store] }))).toBe(true);
-    expect(passes(at({ databases: [shop, store] }), at({ databases: [store] }))).toBe(true);
+    expect(rowsOf(at(['shop']), at(['store']))[0]).toMatch(/^BREAKS db data: the database store starts empty/);
+    expect(passes(at(['shop']), at(['shop', 'store']))).toBe(true);
+    expect(passes(at(['shop', 'store']), at(['store']))).toBe(true);
   });
 
   test('the first database would shut the superuser out, unless it keeps its access', () => {
-    expect(rowsOf(at({}), at({ databases: [shop] }))[0]).toMatch(/^BREAKS db login: postgres can no longer log in/);
-    const both = at({ databases: [shop], superuserAccess: true });
-    expect(passes(at({}), both)).toBe(true);
-    expect(passes(both, at({ databases: [shop] }))).toBe(true);
+    expect(rowsOf(at([]), at(['shop']))[0]).toMatch(/^BREAKS db login: postgres can no longer log in/);
+    const both = at(['shop'], { superuserAccess: true });
+    expect(passes(at([]), both)).toBe(true);
+    expect(passes(both, at(['shop']))).toBe(true);
   });
 });
 
@@ -295,7 +283,7 @@ test('Valkey gets or loses its password only if all servers restart at once', ()
     database({
       engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }),
       replicas,
-      credentialsSecretName: authentication ? 'passwords' : undefined,
+      credentials: authentication ? Credentials.fromSecretName('passwords') : undefined,
     });
   for (const from of [true, false]) {
     expect(rowsOf(valkey(from, 2), valkey(!from, 2))).toContainEqual(

@@ -1,14 +1,13 @@
 /** Goal: the plan of a database speaks of the program, and reports no change that did not happen. */
 import { Chart, Duration, Yaml } from 'cdk8s';
 import { changed, planOf } from './manifests';
-import { Backups, Bucket, Defaults, Engine } from '../../src';
+import { Backups, Bucket, Engine } from '../../src';
 import { planText } from '../../src/report/plan/text';
 import { deployment, manifestsOf, orders } from '../connections/clients';
 import { planned } from '../connections/planned';
 
-const defaults = Defaults.V1_4;
 const engine = Engine.postgresql({ version: '17', parameters: { 'app.pepper': 'hunter2' } });
-const OBJECTS = manifestsOf((chart) => orders(chart, { defaults, engine }));
+const OBJECTS = manifestsOf((chart) => orders(chart, { engine }));
 const MANIFESTS = Yaml.stringify(...OBJECTS);
 const textFrom = (old: string): string => planText(planOf(old, MANIFESTS)).replace(/\s+/g, ' ');
 
@@ -31,13 +30,13 @@ test('a value that release 1.5.0 showed, and that is hidden now, is no change', 
 test('a retention of one day is in the singular', () => {
   const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'key' });
   const program = (chart: Chart, days: number) =>
-    orders(chart, { defaults, backups: Backups.toBucket(bucket, { retention: Duration.days(days) }) });
+    orders(chart, { backups: Backups.toBucket(bucket, { retention: Duration.days(days) }) });
   expect(planned(program, 7, 1)).toContain('that the last day does not need');
 });
 
 test('the variable by which pods wait for a migration is not named', () => {
   const program = (chart: Chart, image: string) =>
-    orders(chart, { defaults })
+    orders(chart)
       .addDatabase('shop')
       .addMigration({ image, before: [deployment(chart)] });
   const text = planned(program, 'shop:1', 'shop:2');

@@ -13,7 +13,7 @@ type Place = 'props' | 'retention' | 'spread' | 'pod' | 'container' | 'user' | '
 const PLACES: { readonly [place in Place]: string } = {
   props:
     'replicas antiAffinity disruptionBudget topologySpreadConstraints podManagementPolicy updateStrategy service guards' +
-    ' ordinalsStart terminationGracePeriod dns podMetadata enableServiceLinks revisionHistoryLimit minReady defaults' +
+    ' ordinalsStart terminationGracePeriod dns podMetadata enableServiceLinks revisionHistoryLimit minReady' +
     ' securityContext clients defaultDeny backups zones accounts serviceAccount metadata',
   retention: 'whenScaled whenDeleted',
   spread: 'whenUnsatisfiable',
@@ -98,7 +98,7 @@ export function workloadProgram(places: Places): string {
 
 export function databaseProgram(places: Places): string {
   const { container = [], volume = [], statements = [] } = places;
-  const own = ['defaults: Defaults.V1_7', "engine: Engine.postgresql({ version: '17' })", 'storage: Size.gibibytes(1)'];
+  const own = ["engine: Engine.postgresql({ version: '17' })", 'storage: Size.gibibytes(1)'];
   const props = object(...own, ...commonProps(places), ...container, ...volume);
   return [`const workload = new StatefulDatabase(chart, 'db', ${props});`, ...statements].join('\n');
 }

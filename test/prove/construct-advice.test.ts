@@ -78,7 +78,7 @@ test.each(MISTAKES)('the advice for a %s that breaks %s removes that finding', (
 
 test('the code that removes a limit of a database is a property of that database', () => {
   const places = {
-    props: ['defaults: Defaults.V1_4', 'guards: { order: true }'],
+    props: ['guards: { order: true }'],
     statements: states('atLeastReady(2)'),
   };
   const removals = (program: string): string[] =>

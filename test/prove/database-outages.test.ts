@@ -29,7 +29,7 @@ const dumps = (cron: string) => `backups: Backups.toBucket(${BUCKET}, { schedule
 
 const database = (props: string[], statements = ''): any[] =>
   synthesized(`const db = new StatefulDatabase(chart, 'db', {
-    ...{ defaults: Defaults.V1_7, replicas: 3, storage: Size.gibibytes(10) }, ${props.join(', ')} }); ${statements}`);
+    ...{ replicas: 3, storage: Size.gibibytes(10) }, ${props.join(', ')} }); ${statements}`);
 
 const loses = (time: string, outage: string) => `losesAtMost(Duration.${time}, Outage.${outage})`;
 const FIVE_MINUTES = loses('minutes(5)', 'CLUSTER');
@@ -50,7 +50,6 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
   [ZONE, [postgresql(), SPREAD], /^holds/, 'db.addPooler();'],
   [NODE, [postgresql()], /^holds/, 'db.addPooler();'],
   [ZONE, [postgresql(), SPREAD], /^breaks: .*all pods of Deployment \S+-pooler/, 'db.addPooler({ replicas: 1 });'],
-  [NODE, [postgresql(), 'defaults: Defaults.V1_4'], /^breaks: .*-pooler.*Defaults.V1_7/, 'db.addPooler();'],
   [
     FIVE_MINUTES,
     [postgresql(), CONTINUOUS],
@@ -80,12 +79,6 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
     NODE,
     [postgresql(), 'antiAffinity: AntiAffinity.PREFERRED'],
     /^breaks: .*REQUIRED. With that, it is proved/,
-    'db.addPooler();',
-  ],
-  [
-    ZONE,
-    [postgresql(), 'defaults: Defaults.V1_4'],
-    /^breaks: .*Try this: write topologySpreadConstraints/,
     'db.addPooler();',
   ],
   [FIVE_MINUTES, [postgresql(), inCluster('https://minio.storage.svc.cluster.local:9000')], /^undecided: .*Service/],

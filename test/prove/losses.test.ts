@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
-import { AntiAffinity, Claim, Engine, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
+import { releasedLibrary } from '../disasters/released-library';
+import { AntiAffinity, Claim, Engine, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, Zones, Backups, Bucket } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { losses } from '../../src/jest';
 import { readProvable } from '../../src/library/charts';
@@ -50,33 +51,24 @@ function summarize(chart: Chart, profile?: string): string {
   return LOSSES.map((loss) => WORDS[table[loss].writes] + (table[loss].acts === 'you' ? '!' : '')).join(' ');
 }
 
-const backup = { schedule: Cron.daily(), claim: backupClaim() };
-const objectStore = { path: 'bucket', secretName: 'store' };
-const UPLOADED = { backup: { ...backup, objectStore } };
+const backups = Backups.toClaim(backupClaim());
+const UPLOADED = { backups: Backups.toBucket(Bucket.s3({ name: 'bucket', secretName: 'store' })) };
 const SPREAD = { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE }] };
 const SHARED = { antiAffinity: AntiAffinity.PREFERRED };
-const failover = { image: 'patroni:17' };
-const archive = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'archive', 'archive');
-const synchronous = { synchronous_standby_names: 'ANY 1 (*)' };
+const standalone = true;
 
 test.each<[string, object, Props, string]>([
-  ['postgresql', {}, {}, 'kept kept! latest! all! all!'],
-  ['postgresql', {}, { backup }, 'kept kept! latest! all! all!'],
-  ['postgresql', {}, UPLOADED, 'kept kept! latest! backup! backup!'],
-  ['postgresql', {}, SPREAD, 'kept kept! latest! latest! all!'],
-  ['postgresql', { parameters: synchronous }, SPREAD, 'kept kept! kept! kept! all!'],
-  ['postgresql', { parameters: { ...synchronous, synchronous_commit: 'local' } }, {}, 'kept kept! latest! all! all!'],
-  ['postgresql', { parameters: { synchronous_commit: 'off' } }, {}, 'latest latest! latest! all! all!'],
-  ['postgresql', { parameters: { fsync: 'off' } }, {}, 'kept latest! latest! all! all!'],
-  ['postgresql', { failover }, SPREAD, 'kept kept kept kept all!'],
-  ['postgresql', { failover }, { ...SPREAD, replicas: 4 }, 'kept kept kept latest! all!'],
-  ['postgresql', { failover, parameters: { synchronous_commit: 'off' } }, {}, 'latest latest latest all! all!'],
-  ['postgresql', { standalone: true }, { replicas: 1 }, 'kept kept! all! all! all!'],
-  ['postgresql', {}, { replicas: 1, backup }, 'kept kept! backup! all! all!'],
-  ['postgresql', { archive }, UPLOADED, 'kept kept! latest! backup! backup!'],
-  ['postgresql', { archive }, { ...UPLOADED }, 'kept kept! latest! latest! latest!'],
-  ['postgresql', { archive }, { replicas: 1, backup }, 'kept kept! latest! all! all!'],
-  ['postgresql', {}, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
+  ['postgresql', {}, {}, 'kept kept kept all! all!'],
+  ['postgresql', {}, { backups }, 'kept kept kept all! all!'],
+  ['postgresql', {}, UPLOADED, 'kept kept kept latest! latest!'],
+  ['postgresql', {}, SPREAD, 'kept kept kept kept all!'],
+  ['postgresql', {}, { ...SPREAD, replicas: 4 }, 'kept kept kept latest! all!'],
+  ['postgresql', { parameters: { synchronous_commit: 'off' } }, {}, 'latest latest latest all! all!'],
+  ['postgresql', { standalone }, { replicas: 1 }, 'kept kept! all! all! all!'],
+  ['postgresql', { standalone, parameters: { fsync: 'off' } }, { replicas: 1 }, 'kept all! all! all! all!'],
+  ['postgresql', { standalone }, { replicas: 1, backups }, 'kept kept! backup! all! all!'],
+  ['postgresql', { standalone }, { replicas: 1, ...UPLOADED }, 'kept kept! backup! backup! backup!'],
+  ['postgresql', { standalone }, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
   ['valkey', {}, {}, 'latest latest latest all! all!'],
   ['valkey', { sentinel: false }, {}, 'kept latest! latest! all! all!'],
   ['valkey', { sentinel: false, configuration: { appendfsync: 'always' } }, {}, 'kept kept! latest! all! all!'],
@@ -99,13 +91,43 @@ test.each<[string, object, Props, string]>([
   expect(summarize(database(name, options, props))).toBe(expected);
 });
 
+describe('a PostgreSQL of release 1.7.0 with a fixed primary', () => {
+  const released: any = releasedLibrary('1.7.0');
+  const backup = { schedule: Cron.daily(), claim: backupClaim() };
+  const uploaded = { backup: { ...backup, objectStore: { path: 'bucket', secretName: 'store' } } };
+  const archive = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'archive', 'archive');
+  const synchronous = { synchronous_standby_names: 'ANY 1 (*)' };
+
+  test.each<[object, object, string]>([
+    [{}, {}, 'kept kept! latest! all! all!'],
+    [{}, uploaded, 'kept kept! latest! backup! backup!'],
+    [{}, SPREAD, 'kept kept! latest! latest! all!'],
+    [{ parameters: synchronous }, SPREAD, 'kept kept! kept! kept! all!'],
+    [{ parameters: { ...synchronous, synchronous_commit: 'local' } }, {}, 'kept kept! latest! all! all!'],
+    [{ parameters: { fsync: 'off' } }, {}, 'kept latest! latest! all! all!'],
+    [{ archive }, uploaded, 'kept kept! latest! latest! latest!'],
+    [{ archive }, { replicas: 1, backup }, 'kept kept! latest! all! all!'],
+  ])('%#', (options, props, expected) => {
+    const chart = Testing.chart();
+    new released.StatefulDatabase(chart, 'db', {
+      defaults: released.Defaults.V1_3,
+      engine: released.Engine.postgresql({ version: '17', ...options }),
+      replicas: 3,
+      storage: Size.gibibytes(10),
+      credentials: released.Credentials.generated(),
+      ...props,
+    });
+    expect(summarize(chart)).toBe(expected);
+  });
+});
+
 test('described nodes and local volumes count', () => {
   const nodes = (...zones: string[]) => JSON.stringify({ nodes: zones.map((zone, at) => ({ name: `n${at}`, zone })) });
   expect(summarize(database('etcd'), nodes('a', 'b', 'c'))).toBe('kept kept kept kept all!');
   expect(summarize(database('etcd', {}, SPREAD), nodes('a', 'a', 'b'))).toBe('kept kept kept latest! all!');
   const local = 'storageClasses: [{ name: local, default: true, provisioner: rancher.io/local-path }]';
   expect(summarize(database('etcd', {}, SHARED), local)).toBe('kept all! kept all! all!');
-  expect(summarize(database('postgresql'), local)).toBe('kept latest! latest! all! all!');
+  expect(summarize(database('mysql', { asynchronous: true }), local)).toBe('kept latest! latest! all! all!');
 });
 
 test.each(ENGINES)('$name has a table, and no test has lost its zone or its cluster', ({ name }) => {
@@ -131,12 +153,10 @@ test.each(Object.entries(RECORDED))('the latest runs of %s have the results of t
   const [name] = form.split(' ');
   const events: { [loss: string]: string } = form === name ? LOSS_EVENTS : FAILOVER_LOSS_EVENTS;
   const ofEngine = committedMeasurements().events.filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
-  // The example of PostgreSQL has failover.
-  const runs = ofEngine.filter((run) => form !== 'postgresql' || run.table !== 'engine');
   const configuration = name === 'kafka' ? { 'log.flush.interval.messages': '1' } : undefined;
-  const table = losses(database(name, form === name ? { configuration } : { failover }));
+  const table = losses(database(name, { configuration }));
   for (const loss of recorded) {
-    const { lost, hasFailed, isByHand } = runs.filter(({ event }) => isEvent(event, events[loss])).at(-1)!;
+    const { lost, hasFailed, isByHand } = ofEngine.filter(({ event }) => isEvent(event, events[loss])).at(-1)!;
     expect({ lost, hasFailed }).toEqual({ lost: 0 });
     expect(table[loss]).toMatchObject({ writes: 'kept', basis: { writes: 'record' } });
     if (table[loss].basis.acts === 'record') expect(table[loss].acts).toBe(isByHand ? 'you' : 'nobody');
@@ -147,8 +167,7 @@ test.each(DRILLED)('the latest drill of %s has the results of the table', (form)
   const [name] = form.split(' ');
   const ofEngine = committedMeasurements().events.filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
   const run = (event: string) => ofEngine.filter((each) => each.event === event).at(-1)!;
-  const options = name === 'postgresql' ? { failover } : {};
-  const table = losses(database(name, options, { ...SPREAD, ...UPLOADED }));
+  const table = losses(database(name, {}, { ...SPREAD, ...UPLOADED }));
 
   const { lost, hasFailed, isByHand } = run(OUTAGE_EVENTS.zone);
   expect({ lost, hasFailed, isByHand }).toEqual({ lost: 0 });
@@ -158,9 +177,11 @@ test.each(DRILLED)('the latest drill of %s has the results of the table', (form)
 
   expect(run(OUTAGE_EVENTS.dumps)).toMatchObject({ isByHand: true, recoveryPoint: expect.any(Number) });
   expect(run(OUTAGE_EVENTS.dumps).hasFailed).toBeUndefined();
-  expect(table.cluster).toMatchObject({ writes: 'lost since backup', basis: { writes: 'record', acts: 'record' } });
+  // A bucket gives PostgreSQL continuous backups.
+  const writes = name === 'postgresql' ? 'latest lost' : 'lost since backup';
+  expect(table.cluster).toMatchObject({ writes, basis: { writes: 'record', acts: 'record' } });
 
-  const unprotected = losses(database(name, options));
+  const unprotected = losses(database(name));
   expect([unprotected.zone.basis.writes, unprotected.cluster.basis.writes]).toEqual(['reasoning', 'reasoning']);
 });
 
@@ -169,14 +190,13 @@ test('continuous backups have been restored after the loss of the cluster', () =
   expect(runs.map(({ hasFailed }) => hasFailed)).toEqual([undefined]);
 });
 
-/** The two dialects have one script, and the runs of PostgreSQL include those in which each commit waits. */
+/** The two dialects have one script. */
 const SEARCHES: { [form: string]: string } = {
   'asynchronous mariadb': 'MYSQL_ASYNCHRONOUS',
   'asynchronous mysql': 'MYSQL_ASYNCHRONOUS',
   'mariadb': 'GALERA',
   'mysql': 'MYSQL_GROUP',
   'postgresql with failover': 'PATRONI',
-  'synchronous postgresql': 'POSTGRESQL',
   'valkey with sentinel': 'SENTINEL',
 };
 
@@ -190,7 +210,7 @@ test('a suite searches each form that claims it, and only cells of three servers
 });
 
 test('each format has it, and the run passes', () => {
-  const report = prove(readProvable(database('postgresql')).input, { guarantees: ['availability/drainable'] });
+  const report = prove(readProvable(database('mysql', { asynchronous: true })).input, { guarantees: ['availability/drainable'] });
   expect(report.exitCode).toBe(0);
   expect(text(report)).toContain('Losing a zone or the cluster can cost all data: add backups to a bucket.');
   expect(text(report).replace(/\s+/g, ' ')).toContain(

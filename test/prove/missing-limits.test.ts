@@ -1,4 +1,4 @@
-/** Goal: `prove` tells a program which line keeps its database within memory and volume, and fails no run for that. */
+/** Goal: `prove` tells a program which line keeps its database within memory, and fails no run for that. */
 import { Size, Yaml } from 'cdk8s';
 import { Credentials, DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
 import { prove } from '../../src/prove';
@@ -8,9 +8,7 @@ import { read } from '../plan/manifests';
 type Props = Partial<StatefulDatabaseProps>;
 
 const LIMIT = { resources: { memory: { limit: Size.gibibytes(1) } } };
-const LATEST = {};
 const valkey = (configuration = {}) => Engine.valkey({ version: '9.1', configuration });
-const mysql = (configuration = {}) => Engine.mysql({ version: '9.7', asynchronous: true, configuration });
 
 function remarksOn(engine: DatabaseEngine, props: Props): string {
   const objects = synthesized({
@@ -26,27 +24,14 @@ function remarksOn(engine: DatabaseEngine, props: Props): string {
   return report.sets[0].remarks?.join() ?? '';
 }
 
-test.each<[RegExp, DatabaseEngine, Props, Props]>([
-  [/three quarters.*Defaults.V1_7/, valkey(), LIMIT, LATEST],
-  [/evicts nothing.*limit: Size/, valkey({ 'maxmemory-policy': 'allkeys-lru' }), LATEST, LIMIT],
-  [/binary logs.*Defaults.V1_7/, mysql(), {}, LATEST],
-  [/binary logs/, Engine.mariadb({ version: '11.8', asynchronous: true }), {}, LATEST],
-  [/transactions of 150 MB/, Engine.mysql({ version: '9.7' }), LIMIT, LATEST],
-  [/half of the memory/, Engine.mongodb({ version: '8.0' }), {}, LATEST],
-  [/half of the memory/, Engine.cassandra({ version: '5.0' }), {}, LATEST],
-  [/half of the memory/, Engine.elasticsearch({ version: '9.2.3' }), { tlsSecretName: 'tls' }, LATEST],
-  [/hints/, Engine.cassandra({ version: '5.0' }), { resources: { memory: { limit: Size.gibibytes(4) } } }, LATEST],
-  [/log tables/, Engine.clickhouse({ version: '25.8' }), {}, LATEST],
-  [/logs of a day/, Engine.zookeeper(), { credentials: undefined }, LATEST],
-])('the note %s ends with its remedy', (note, engine, props, remedy) => {
-  expect(remarksOn(engine, props)).toMatch(note);
-  expect(remarksOn(engine, { ...props, ...remedy })).toBe('');
+test('the note on a cache without a memory limit ends with its remedy', () => {
+  const cache = valkey({ 'maxmemory-policy': 'allkeys-lru' });
+  expect(remarksOn(cache, {})).toMatch(/evicts nothing.*limit: Size/);
+  expect(remarksOn(cache, LIMIT)).toBe('');
 });
 
-test.each<[string, DatabaseEngine, Props]>([
-  ['a maxmemory of the user', valkey({ maxmemory: '300mb' }), LIMIT],
-  ['a retention of the user', mysql({ binlog_expire_logs_seconds: '3600' }), {}],
-  ['a server without binary logs', mysql({ skip_log_bin: 'ON' }), {}],
-  ['a group', Engine.mysql({ version: '9.7' }), {}],
-  ['MongoDB with a limit', Engine.mongodb({ version: '8.0' }), LIMIT],
-])('%s gets no note', (_, engine, props) => expect(remarksOn(engine, props)).toBe(''));
+test.each<[string, DatabaseEngine]>([
+  ['a maxmemory of the user', valkey({ 'maxmemory-policy': 'allkeys-lru', 'maxmemory': '300mb' })],
+  ['a Valkey that evicts nothing', valkey()],
+  ['another engine', Engine.mysql({ version: '9.7' })],
+])('%s gets no note', (_, engine) => expect(remarksOn(engine, {})).toBe(''));

@@ -62,7 +62,7 @@ test('hides the number after a short option in a hook', () => {
 describe('the properties of a database', () => {
   const program = (word: string, fsync: string) =>
     manifestsOf(`const db = new StatefulDatabase(chart, 'db', {
-      defaults: Defaults.V1_7, replicas: 3, storage: Size.gibibytes(1), clientServices: { annotations: { note: '${word}-a' } },
+      replicas: 3, storage: Size.gibibytes(1), clientServices: { annotations: { note: '${word}-a' } },
       engine: Engine.postgresql({ version: '17', parameters: { 'app.root': '${word}-b', fsync: '${fsync}', log_statement: 'ddl' } }),
     });
     db.workload.podMetadata.addAnnotation('note', '${word}-c');

@@ -1,4 +1,4 @@
-import { writeFileSync, statfsSync } from 'node:fs';
+import { readdirSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Store } from '../../continuous/store';
 import { NATS_CLIENT } from './images';

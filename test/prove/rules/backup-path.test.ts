@@ -1,9 +1,9 @@
 /** Goal: `prove` and `plan` see two databases that upload their backups under one name to one place. */
 import { ApiObject, Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
+import { releasedLibrary } from '../../disasters/released-library';
 import {
   Backups,
   Bucket,
-  Credentials,
   Engine,
   S3BucketOptions,
   StatefulDatabase,
@@ -27,6 +27,9 @@ interface Stage {
   readonly replicas?: number;
 }
 
+/** Up to this release, a Secret could have the address of the store. The checker still reads such manifests. */
+const released: any = releasedLibrary('1.7.0');
+
 function stage(namespace: string, options: Stage = {}): string {
   const {
     name = 'orders',
@@ -37,11 +40,12 @@ function stage(namespace: string, options: Stage = {}): string {
   } = options;
   const chart = new Chart(Testing.app(), 'chart', { namespace });
   const place = { claim: backupClaim(), objectStore: { path, secretName } };
-  new StatefulDatabase(chart, name, {
-    engine: Engine.postgresql({ version: '17' }),
+  new released.StatefulDatabase(chart, name, {
+    defaults: released.Defaults.V1_2,
+    engine: released.Engine.postgresql({ version: '17' }),
     replicas,
     storage: Size.gibibytes(1),
-    credentials: Credentials.fromSecretName('passwords'),
+    credentials: released.Credentials.fromSecretName('passwords'),
     ...(options.onlyRestores ? { restore: place } : { backup: { ...place, schedule: Cron.daily() } }),
   });
   if (endpoint !== '') {
@@ -113,7 +117,7 @@ test('a second cluster passes with a warning, if its store is in a Secret that c
 
 test('the advised path passes both', () => {
   const [, path] = /such as '([^']*staging)'/.exec(planUnits([PRODUCTION, PRODUCTION + STAGING]))!;
-  const mended = PRODUCTION + stage('staging', { path });
+  const mended = PRODUCTION + stage('staging', { path: `backups/${path}` });
   expect(proveUnits(mended)).toEqual({ exitCode: 0, severities: [] });
   expect(planUnits([PRODUCTION, mended])).toMatch(PASSES);
   expect(planUnits([PRODUCTION + STAGING, mended])).toMatch(PASSES);

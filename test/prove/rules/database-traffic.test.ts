@@ -1,6 +1,6 @@
 import { Cron } from 'cdk8s';
 import { HELPERS, findingsBy, policy, reports, shop, workloadsIn, yamlOf } from './database';
-import { Engine } from '../../../src';
+import { Backups, Engine } from '../../../src';
 import { backupClaim } from '../../engines/shared/synthesized';
 
 const check = (text: string) => findingsBy('hygiene/database-traffic', text);
@@ -21,15 +21,9 @@ it('names the pods that need the API server', () => {
   expect(check(failover + egress(DNS, NEIGHBOURS))[0].message).toMatch(/^StatefulSet db cannot reach the API server/);
 });
 
-it('knows that a verification and the upload of an archive need no server', () => {
-  const schedule = Cron.daily();
-  const objectStore = { path: 'backups', secretName: 'store' };
-  const props = {
-    defaultDeny: true,
-    engine: Engine.postgresql({ version: '17', archive: backupClaim() }),
-    backup: { schedule, claim: backupClaim(), objectStore, verify: { schedule } },
-  };
-  expect(check(shop({ props }))).toEqual([]);
+it('knows that a verification needs no server', () => {
+  const backups = Backups.toClaim(backupClaim(), { verify: { schedule: Cron.daily() } });
+  expect(check(shop({ props: { defaultDeny: true, backups } }))).toEqual([]);
 });
 
 it('reports missing DNS', () => {

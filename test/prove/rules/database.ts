@@ -1,11 +1,10 @@
 /** A database with all of its pods, and a way to type the advice of a finding into its program. */
-import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { diagnosticsOf } from './sound';
 import {
   AntiAffinity,
-  Credentials,
-  Defaults,
+  Backups,
   Engine,
   InitialData,
   StatefulDatabase,
@@ -22,32 +21,29 @@ export interface Shop {
   /** The same for the container of the application. */
   readonly container?: string;
   readonly poolerImage?: string;
-  readonly storeImage?: string;
   readonly edit?: (database: StatefulDatabase, api: kplus.Deployment) => void;
 }
 
 export function evaluate(properties: string, chart?: Chart): any {
-  const scope = { chart, AntiAffinity, Defaults, Size, ...kplus };
+  const scope = { chart, AntiAffinity, Size, ...kplus };
   return new Function(...Object.keys(scope), `return { ${properties} };`)(...Object.values(scope));
 }
 
 export const yamlOf = (objects: readonly object[]): string =>
   objects.map((each) => `---\n${JSON.stringify(each)}\n`).join('');
 
-export function shop({ props, typed = '', container = '', poolerImage, storeImage, edit }: Shop = {}): string {
+export function shop({ props, typed = '', container = '', poolerImage, edit }: Shop = {}): string {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
   const api = new kplus.Deployment(chart, 'api', {
     metadata: { name: 'api' },
     containers: [{ image: 'shop:42', ...evaluate(container, chart) }],
   });
   const claim = kplus.PersistentVolumeClaim.fromClaimName(chart, 'backups', 'backups');
-  const objectStore = { path: 's3:backups', secretName: 'store', image: storeImage };
   const database = new StatefulDatabase(chart, 'db', {
     engine: Engine.postgresql({ version: '17' }),
     replicas: 3,
     storage: Size.gibibytes(10),
-    credentials: Credentials.generated(),
-    backup: { schedule: Cron.daily(), claim, objectStore },
+    backups: Backups.toClaim(claim),
     initialData: InitialData.fromBackupsInClaim(claim, { file: 'db-20260102T030000Z.sql.gz' }),
     ...props,
     ...evaluate(typed, chart),

@@ -1,24 +1,22 @@
 import { advisedBy, findingsBy, shop, workloadsIn } from './database';
-import { Engine } from '../../../src';
+import { Backups, Bucket, Engine } from '../../../src';
 
 const check = (text: string) => findingsBy('hygiene/image-mirror', text);
 
 it('names the option for each public image', () => {
-  const props = { image: 'mirror.example/library/postgres:17', metrics: true };
-  const findings = check(shop({ props }));
-  expect(workloadsIn(findings)).toEqual(['db', 'db-accounts', 'db-backup', 'db-orders-migrate', 'db-pooler']);
+  const props = (exporterImage?: string, rcloneImage?: string) => ({
+    engine: Engine.postgresql({ version: '17', standalone: true, exporterImage }),
+    replicas: 1,
+    image: 'mirror.example/library/postgres:17',
+    metrics: true,
+    backups: Backups.toBucket(Bucket.s3({ name: 'backups', secretName: 'store', rcloneImage })),
+  });
+  const findings = check(shop({ props: props() }));
+  expect(workloadsIn(findings)).toEqual(['db', 'db-accounts', 'db-backup', 'db-orders-migrate', 'db-pooler', 'db-record']);
   expect(findings.every(({ severity }) => severity === 'warning')).toBe(true);
   const imageFor = (option: string) => findings.find(({ advice }) => advice!.includes(option))!.advice!.split("'")[1];
-  expect(
-    check(
-      shop({
-        props: { ...props, engine: Engine.postgresql({ version: '17', exporterImage: imageFor('exporterImage') }) },
-        typed: advisedBy(findings),
-        poolerImage: imageFor('addPooler'),
-        storeImage: imageFor('objectStore'),
-      }),
-    ),
-  ).toEqual([]);
+  const mirrored = props(imageFor('exporterImage'), imageFor('rcloneImage'));
+  expect(check(shop({ props: mirrored, typed: advisedBy(findings), poolerImage: imageFor('addPooler') }))).toEqual([]);
 });
 
 it('accepts servers from a public registry', () => {
