@@ -111,15 +111,6 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'If $NAME has the data that you want, remove initialData or restore. Nothing was changed.' }],
   },
   {
-    id: 'archive-has-data',
-    problem:
-      'The volume is empty, but the archive has an earlier database $source_name. The server accepts no connections.',
-    steps: [
-      REPLAY_ARCHIVE,
-      { text: 'Or add `restore` to the database, and apply. To give up the data, add `mayStartEmpty: true`.' },
-    ],
-  },
-  {
     id: 'archive-no-base-backup',
     problem: 'There is no base backup of $source_name from before $wanted.',
     steps: [{ text: 'Write a later time or another name in initialData, or restore a dump.' }],

@@ -78,11 +78,6 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
-    id: 'standby-too-far-behind',
-    problem: '$POD_NAME needs WAL that the primary no longer has.',
-    steps: [{ text: 'Let it replace its data by a copy of the primary:', command: 'kubectl delete pod $POD_NAME' }],
-  },
-  {
     id: 'standby-without-room',
     problem:
       '$POD_NAME needs WAL that the primary no longer has. Its volume has no room for a second copy, ' +

@@ -21,13 +21,6 @@ export const RECORD_REFUSALS: readonly Refusal[] = [
     steps: [RESTORE, START_EMPTY],
   },
   {
-    id: 'data-only-in-archive',
-    problem:
-      'This database has existed since $FOUNDED_AT, but the volume is empty. The server accepts no connections. Its WAL archive ' +
-      'has the writes since the last backup, which `restore` recovers only with `pointInTime`.',
-    steps: [REPLAY_ARCHIVE, RESTORE, START_EMPTY],
-  },
-  {
     id: 'nobody-to-join',
     problem: 'This database has existed since $FOUNDED_AT, but the volume is empty, and no other server is ready.',
     steps: [{ text: 'If most servers still have their data, start them: this one then joins.' }, RESTORE, START_EMPTY],

@@ -104,16 +104,6 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Grow the PVCs. Then:', command: DELETE_POD }],
   },
   {
-    id: 'upgrade-taken-back',
-    problem: 'This database went back from an upgrade.',
-    steps: [{ text: 'To try again, delete $kept/back, and then this pod.' }],
-  },
-  {
-    id: 'upgrade-before-primary',
-    problem: 'This server is not the primary yet, so it does not upgrade.',
-    steps: [{ text: 'When it is:', command: DELETE_POD }],
-  },
-  {
     id: 'cassandra-without-rack',
     problem: 'The other servers are in racks, and this one does not know its zone.',
     steps: [{ text: 'Write zones again. Then:', command: DELETE_POD }],

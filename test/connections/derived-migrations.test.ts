@@ -64,6 +64,7 @@ test.each([[[0, 1, 2]], [[2, 1, 0]]])(
       DB_USER: 'shop_migration',
       CACHE_HOST: 'cache-read-write',
       MODE: 'web',
+      PGCONNECT_TIMEOUT: '10',
       CDK8S_STATEFUL_CURRENT: `orders-accounts/${key}`,
       CDK8S_STATEFUL_LOCK: `orders-shop-migrations/.lock-${job.metadata.name.slice(-8)}`,
     });

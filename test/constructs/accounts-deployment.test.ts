@@ -76,7 +76,8 @@ describe('the Deployment', () => {
     const { automountServiceAccountToken, containers } = podSpecOf(accounts);
     expect(automountServiceAccountToken).toBe(false);
     expect(containers[1].volumeMounts.map(({ name }: any) => name)).toEqual(['accounts', 'logins', 'database-scripts']);
-    expect(JSON.stringify(podSpecOf(accounts).volumes).match(/(?<="path":")[^"]+/g)).toEqual([
+    const volumes = podSpecOf(accounts).volumes.filter(({ name }: any) => name !== 'database-scripts');
+    expect(JSON.stringify(volumes).match(/(?<="path":")[^"]+/g)).toEqual([
       'token',
       'ca.crt',
       'namespace',

@@ -89,9 +89,10 @@ test('roles, grants and versions are declared, and the rights name each Secret',
     'grant reports shop read-only',
     'grant reports old owner',
   ]);
-  expect(find(objects, 'Role').rules.map(({ verbs, resourceNames }: any) => `${verbs}: ${resourceNames}`)).toEqual([
-    'get,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
-    'get: own',
+  const { rules } = find(objects, 'Role', 'orders-accounts');
+  expect(rules.map(({ verbs, resourceNames }: any) => `${verbs}: ${resourceNames}`)).toEqual([
+    'get,watch,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
+    'get,watch: own',
   ]);
 });
 
@@ -100,7 +101,7 @@ test.each(ENGINES.filter(({ needsSecret = true }) => needsSecret))(
   (descriptor) => {
     const objects = synthesize({
       ...secretsOf(descriptor),
-      credentials: undefined,
+      credentials: Credentials.generated(),
       engine: engineOf(descriptor),
       metrics: true,
     });
@@ -140,8 +141,8 @@ test('an ExternalSecret has each key of the engine, and leaves its Secret', () =
     refreshInterval: '60s',
     target: { name: 'orders-credentials', creationPolicy: 'Orphan' },
     data: [
-      { secretKey: 'password', remoteRef: { key: 'shop/orders', property: 'admin' } },
       { secretKey: 'replication-password', remoteRef: { key: 'shop/orders', property: 'replication-password' } },
+      { secretKey: 'password', remoteRef: { key: 'shop/orders', property: 'admin' } },
     ],
   });
 });

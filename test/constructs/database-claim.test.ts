@@ -54,7 +54,10 @@ test('the plan refuses labels for the claims of a database that runs, and says w
 });
 
 test.each<[string, Partial<StatefulDatabaseProps>]>([
-  ["3 servers share the PVC 'data'", { replicas: 3, claim: Claim.existing('data') }],
+  [
+    "3 servers share the PVC 'data'",
+    { engine: Engine.postgresql({ version: '17' }), replicas: 3, claim: Claim.existing('data') },
+  ],
   ["the engine has 2 PVCs (data, datalog), and 'data' is one", { ...zookeeper, claim: Claim.existing('data') }],
   ["the name of the PVC is 'A b'", { claim: Claim.existing('A b') }],
   ["the labels of the PVC['a'] is 'b c'", { claim: Claim.template({ labels: { a: 'b c' } }) }],

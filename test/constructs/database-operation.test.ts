@@ -39,7 +39,8 @@ test.each(['StatefulSet', 'CronJob', 'Job'])(
     expect(podOf(synthesize({ ...TASKS, serviceAccount, imagePullSecretNames: ['hub', 'quay'] }), kind)).toMatchObject({
       imagePullSecrets: [{ name: 'hub' }, { name: 'quay' }],
       serviceAccountName: 'databases',
-      automountServiceAccountToken: false,
+      // Patroni needs the token.
+      automountServiceAccountToken: kind === 'StatefulSet',
     });
   },
 );

@@ -101,6 +101,11 @@ test.each([
   database.expectPrinted('primary-behind', shown, { POD_NAME: 'orders-0', TAKE_OVER });
 });
 
+test('a diverged server gives up its data', () => {
+  const shown = snippet('how-to/recover-a-database', 'other-history');
+  new Database('mysql', 'asynchronous: true,').expectPrinted('other-history', shown, { POD_NAME: 'orders-2' });
+});
+
 test('Kafka elects a replica', () => {
   const shown = snippet('reference/engines/kafka', 'kafka-copies-away');
   new Database('kafka').expectPrinted('kafka-copies-away', shown, { POD_NAME: 'events-0' });
@@ -117,7 +122,6 @@ test('Valkey goes on without a majority', () => {
 });
 
 test.each([
-  ['other-history', 'orders-2', snippet('how-to/recover-a-database', 'other-history')],
   ['data-lost', 'orders-0', snippet('how-to/recover-a-database', 'restart-servers')],
   ['data-lost', 'orders-0', snippet('how-to/recover-a-database', 'start-empty')],
 ])('PostgreSQL: %s', (id, POD_NAME, shown) => {

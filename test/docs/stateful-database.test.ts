@@ -19,7 +19,7 @@ function properties(path: string, name: string): string[] {
 
 test.each(
   properties('src/constructs/model/stateful-database-props.ts', 'StatefulDatabaseProps').filter(
-    (name) => !['engine', 'name', 'labels', 'kubernetes'].includes(name),
+    (name) => !['defaults', 'engine', 'name', 'labels', 'kubernetes'].includes(name),
   ),
 )('the reference describes %s', (name) => {
   expect(reference).toMatch(new RegExp(`\`${name}[.:\`]`));

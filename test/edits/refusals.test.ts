@@ -30,18 +30,17 @@ const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
 /** The other refusals, by their cause. No two versions of the manifests show it. */
 const CAUSES = {
   'a lost, old or full volume, or a server that is away': `data-lost nobody-to-join primary-behind take-over-waits
-    replicas-differ replicas-silent other-history standby-too-far-behind members-silent empty-voter no-successor
+    replicas-differ replicas-silent other-history members-silent empty-voter no-successor
     sentinels-silent last-server-empty no-primary-to-copy cassandra-volume-full cassandra-rows-without-member
-    kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full archive-has-data
-    primary-scaled-away data-only-in-archive etcd-empty-member etcd-members-not-listed etcd-replacement-waits
+    kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full
+    primary-scaled-away etcd-empty-member etcd-members-not-listed etcd-replacement-waits
     volume-full standby-without-room volume-stalled server-hangs`,
-  'an edit during a recovery':
-    'failover-during-recovery postgresql-not-standalone upgrade-before-primary backup-before-restore',
+  'an edit during a recovery': 'failover-during-recovery postgresql-not-standalone backup-before-restore',
   'a value that only the server can judge': 'parameter-rejected server-not-started',
   'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
   'a subscriber, or a statement of an administrator': 'slot-behind slot-lost parameter-overridden session-blocks',
   'the content of a Secret': 'certificate-unusable',
-  'an earlier merge': 'upgrade-taken-back failover-upgrade-taken-back migration-not-current',
+  'an earlier merge': 'failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
     backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete
     backup-owners-differ backup-writers-alternate archive-writers-alternate backup-not-written backup-not-expired

@@ -13,7 +13,8 @@ const stock: ApplicationDatabase = { name: 'stock', user: 'clerk', credentialsSe
 
 function synthesize(descriptor: Descriptor, databases: ApplicationDatabase[], application?: string): any[] {
   const engine = engineOf(descriptor, optionsFor(descriptor, ...databases));
-  const declared = hasDatabasesOption(descriptor) ? [] : databases;
+  const sharing = descriptor.name === 'valkey' && { wholeServer: false };
+  const declared = hasDatabasesOption(descriptor) ? [] : databases.map((each) => ({ ...each, ...sharing }));
   return synthesized({ name: 'db', engine, replicas: 3, ...secretsOf(descriptor), declared }, application);
 }
 

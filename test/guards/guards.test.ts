@@ -141,7 +141,9 @@ describe('prove', () => {
     });
 
     test('scale-downs finish, and their order has a limit or an exception', () => {
-      const [ofThree, ofFour] = [GUARDED, textOf(guarded('shop', { replicas: 4 }))].map(statementsOf);
+      const [ofThree, ofFour] = [GUARDED, textOf([...guarded('shop', { replicas: 4 }), ...ownPolicies('shop')])].map(
+        statementsOf,
+      );
       const about = (statements: typeof ofThree) =>
         statements.filter(({ guarantee }) => guarantee === 'order/terminate');
       expect(ofFour).toContainEqual(expect.objectContaining({ status: 'proved', text: 'scale-downs finish' }));

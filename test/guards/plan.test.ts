@@ -107,12 +107,10 @@ describe('protection that stays behind', () => {
 });
 
 test('a change of the first ordinal gets a warning', () => {
-  expect(flatText(planned(OWN, guarded('shop', { replicas: 1, ordinalsStart: 2 })))).toMatch(
-    /^WARNING.*2 pods below db-2 can stop at once/,
-  );
-  expect(flatText(planned(OWN, guarded('shop', { replicas: 1, ordinalsStart: 1 })))).toContain(
-    'kubectl delete pod db-2 -n shop',
-  );
+  const startingAt = (ordinalsStart: number): string =>
+    flatText(planned([...SHARED, ...installed()], [...SHARED, ...installed({ replicas: 1, ordinalsStart })]));
+  expect(startingAt(2)).toMatch(/^WARNING.*2 pods below db-2 can stop at once/);
+  expect(startingAt(1)).toContain('kubectl delete pod db-2 -n shop');
 });
 
 test('a merge fails if it ends a guard that stays in the manifests', () => {

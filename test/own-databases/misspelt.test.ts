@@ -8,7 +8,7 @@ test.each([
   ['maxstorage', 'maxStorage', SIZE],
   ['max_storage', 'maxStorage', SIZE],
   ['maxStoarge', 'maxStorage', SIZE],
-  ['guard', 'guards', '{ deletionProtection: true }'],
+  ['guard', 'guards', '{ deletionProtection: true, installedPolicies: true }'],
   ['storageClasName', 'storageClassName', "'fast'"],
 ])('%s gets a warning that names %s, which then has an effect', (written, meant, value) => {
   expect(warningsOf(() => database([`${written}: ${value}`]))).toContain(

@@ -66,9 +66,9 @@ test('what a refused change does after the steps that replace it is accepted on 
   expect(planOf(old, written, { accept: [rejected, { id: 'db/engine-version', reason: 'dumped' }] }).exitCode).toBe(0);
 });
 
-test('a higher first ordinal removes the pod that the standbys of Engine.postgresql follow', () => {
+test('a higher first ordinal removes the pod that the replicas of an asynchronous MySQL follow', () => {
   const chart = Testing.chart();
-  const engine = Engine.postgresql({ version: '17' });
+  const engine = Engine.mysql({ version: '9.7', asynchronous: true });
   new StatefulDatabase(chart, 'db', {
     name: 'db',
     engine,

@@ -18,6 +18,7 @@ function failures(old: string, written: string): string {
 
 describe('a NetworkPolicy', () => {
   const CLOSED = shop({ props: { clients: [] } });
+  const OPEN = CLOSED.replace(/^.*"kind":"NetworkPolicy".*$/gm, '');
   const CLIENT = reports('db-read-write');
   const ADMIT = policy('reports', {
     podSelector: { matchLabels: { 'app.kubernetes.io/instance': 'db' } },
@@ -37,9 +38,9 @@ describe('a NetworkPolicy', () => {
 
   test.each([
     ['loses a rule', LISTED + CLIENT, CLOSED + CLIENT],
-    ['is added', SHOP + CLIENT, CLOSED + CLIENT],
+    ['is added', OPEN + CLIENT, CLOSED + CLIENT],
     ['is pruned', CLOSED + CLIENT + ADMIT, CLOSED + CLIENT],
-    ['shuts out a client behind an ExternalName', SHOP + ALIASED, CLOSED + ALIASED],
+    ['shuts out a client behind an ExternalName', OPEN + ALIASED, CLOSED + ALIASED],
   ])('fails if it %s', (_, old, written) => {
     expect(failures(old, written)).toMatch(/^network-policy client: Deployment reports names Service db-read-write/);
   });

@@ -74,10 +74,19 @@ test('the move to a bucket fails if it also deletes the claim with the dumps', (
 
 test('overview shows the place, the retention and the source', () => {
   const text = overview(objectsOf({ ...to({ ...days(14), encryptionSecretName: 'a' }), ...FROM_SERVER }));
-  expect(text).toMatch(/backups +dumps to s3:\/\/backups\/shop, for 14 days, encrypted by the Secret a\n/);
-  expect(text).toMatch(/starts +from the server in the Secret old\n +imports +shop from d8f3\n/);
+  for (const line of [
+    'backups.bucket.name: backups',
+    'backups.bucket.path: shop',
+    'backups.retention: 14 days',
+    'backups.encryptionSecretName: a',
+    'initialData.urlSecretName: old',
+    'initialData.databases.shop: d8f3',
+  ])
+    expect(text).toContain(line);
   const initialData = InitialData.fromBackups(s3(), { name: 'live', time: '2026-01-02T03:04:05Z' });
-  expect(overview(objectsOf({ initialData }))).toContain('the last backup of live up to 2026-01-02T03:04:05Z in s3://');
+  expect(overview(objectsOf({ initialData }))).toMatch(
+    /initialData.name: live\n +initialData.time: 2026-01-02T03:04:05Z/,
+  );
 });
 
 test('after the loss of the cluster, the dumps are left, and an import has to give way to them', () => {

@@ -1,22 +1,19 @@
-/** Goal: `plan` says what `defaults` and `accounts` of a StatefulDatabase change. */
+/** Goal: `plan` says what `accounts` of a StatefulDatabase changes. */
 import { Size, Testing, Yaml } from 'cdk8s';
 import { planOf } from './manifests';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { deployment } from '../connections/clients';
 
-function manifests(props: Partial<StatefulDatabaseProps> = {}, names = ['shop']): string {
+function manifests(props: Partial<StatefulDatabaseProps> = {}, names: readonly string[] = []): string {
   const chart = Testing.chart();
-  const engine = Engine.postgresql({
-    version: '17',
-    databases: names.map((name) => ({ name, credentialsSecretName: name })),
-  });
-  new StatefulDatabase(chart, 'orders', {
-    engine,
+  const database = new StatefulDatabase(chart, 'orders', {
+    engine: Engine.postgresql({ version: '17' }),
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
+  for (const name of names) database.addDatabase(name, { credentials: Credentials.fromSecretName(name) });
   return Yaml.stringify(...Testing.synth(chart));
 }
 
@@ -26,30 +23,18 @@ function planned(rule: string, before: string, after: string): { exitCode: numbe
   return { exitCode, text: details.map(({ label, lines }) => `${label}: ${lines.join(' ')}`).join('\n') };
 }
 
-test('other defaults pass, with what they add or remove', () => {
-  const latest = manifests({});
-  expect(planned('defaults', manifests(), latest)).toEqual({
+test('a further database restarts no server', () => {
+  expect(planned('rollout', manifests({}, ['shop']), manifests({}, ['shop', 'stock']))).toEqual({
     exitCode: 0,
-    text: expect.stringContaining('1.2 -> 1.3\nadds: requests of CPU'),
+    text: '',
   });
-  expect(planned('defaults', latest, manifests())).toEqual({
-    exitCode: 0,
-    text: expect.stringContaining('1.3 -> 1.2\nremoves: requests of CPU'),
-  });
-});
-
-test('a new entry of databases names `accounts: {}`, with which it restarts no server', () => {
-  const both = ['shop', 'stock'];
-  expect(planned('accounts-deployment', manifests(), manifests({}, both)).text).toContain('add accounts: {}');
-  expect(planned('rollout', manifests(), manifests({}, both)).text).not.toBe('');
-  expect(planned('rollout', manifests({ accounts: {} }), manifests({ accounts: {} }, both)).text).toBe('');
 });
 
 test('the loss of the Deployment names `accounts: {}`, and fails if a pod reads the Secret of a login', () => {
   const env = [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'orders-login-shop', key: 'password' } } }];
   const reader = `---\n${Yaml.stringify(deployment(Testing.chart(), 'api', env).toJson())}`;
-  const before = manifests({ accounts: {} });
-  expect(planned('accounts-deployment', before, manifests())).toEqual({
+  const before = manifests({}, ['shop']);
+  expect(planned('accounts-deployment', manifests({ accounts: {} }), manifests())).toEqual({
     exitCode: 0,
     text: expect.stringContaining('add accounts: {}'),
   });

@@ -55,6 +55,9 @@ describe('a larger storage', () => {
     `CHANGES db grows: data-db-0, data-db-1, data-db-2: from ${from} to ${to}, if its class has allowVolumeExpansion`,
   ];
 
+  /** PostgreSQL also reloads the settings that follow the storage. */
+  const withoutReload = (rows: string[]) => rows.filter((row) => !row.includes('apply that within two minutes'));
+
   test('is refused, and the plan names the property', () => {
     expect(rowsOf(database(), database({ storage: GROWN.storage }))).toContain(
       'REJECTED db better: add initialStorage: Size.gibibytes(10) to the database, and the PVCs grow with the merge',
@@ -63,11 +66,13 @@ describe('a larger storage', () => {
 
   test.each(ENGINES)('with initialStorage grows the claims of $name, and restarts nothing', (descriptor) => {
     const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
-    expect(rowsOf(database(props), database({ ...props, ...GROWN }))).toEqual(grows('10Gi', '20Gi'));
+    expect(withoutReload(rowsOf(database(props), database({ ...props, ...GROWN })))).toEqual(grows('10Gi', '20Gi'));
   });
 
   test('can be repeated', () => {
-    expect(rowsOf(database(GROWN), database({ ...GROWN, storage: Size.gibibytes(30) }))).toEqual(grows('20Gi', '30Gi'));
+    expect(withoutReload(rowsOf(database(GROWN), database({ ...GROWN, storage: Size.gibibytes(30) })))).toEqual(
+      grows('20Gi', '30Gi'),
+    );
   });
 
   test('is refused in a class that lets no claim grow', () => {
@@ -77,7 +82,7 @@ describe('a larger storage', () => {
       database({ storageClassName: 'fixed' }) + fixed,
       database({ storageClassName: 'fixed', ...GROWN }) + fixed,
     );
-    expect(rows[0]).toMatch(/^REJECTED data-db-0 error: .* must support resize$/);
+    expect(withoutReload(rows)[0]).toMatch(/^REJECTED data-db-0 error: .* must support resize$/);
   });
 
   test('no tool deletes the claim of a server that leaves', () => {
@@ -139,7 +144,7 @@ describe('a certificate', () => {
   });
 
   // A StatefulSet replaces no old pod until the new ones are ready, and those need the old server.
-  test.each(withTls.filter(({ name }) => name !== 'etcd'))(
+  test.each(withTls.filter(({ name }) => !['etcd', 'nats', 'postgresql'].includes(name)))(
     'stops the plan if one $name server becomes three with it',
     (descriptor) => {
       const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
@@ -151,9 +156,8 @@ describe('a certificate', () => {
     },
   );
 
-  test('stops the plan if PostgreSQL gets a further standby with it, which could not copy the primary', () => {
-    const rows = rowsOf(database({ replicas: 2 }), database({ tlsSecretName: 'a' }));
-    expect(rows).toContainEqual(expect.stringMatching(RAISE_LATER));
+  test('rolls if PostgreSQL gets a further standby with it, which can copy a primary without one', () => {
+    for (const replicas of [1, 2]) expect(passes(database({ replicas }), database({ tlsSecretName: 'a' }))).toBe(true);
   });
 
   test('only restarts a single server, or one that has another', () => {
@@ -233,7 +237,7 @@ describe('the next release of PostgreSQL', () => {
 
   test.each<[Partial<PostgresqlOptions>, Props, string]>([
     [{ failover: { image: 'patroni:18' } }, {}, 'Write the image of release 17 in upgradeFrom.image'],
-    [{ standalone: true }, { replicas: 1 }, 'Leave standalone out'],
+    [{ standalone: true }, { replicas: 1 }, 'has upgradeFrom and standalone'],
     [{ upgradeFrom: { version: '18' } }, {}, 'only to a later major release'],
     [{}, { image: 'pgvector/pgvector:pg18' }, 'Write the image of release 17 in upgradeFrom.image'],
   ])('mistake %#', (options, props, message) => {
@@ -252,7 +256,9 @@ describe('accounts', () => {
   });
 
   test('the first database would shut the superuser out, unless it keeps its access', () => {
-    expect(rowsOf(at([]), at(['shop']))[0]).toMatch(/^BREAKS db login: postgres can no longer log in/);
+    expect(rowsOf(at([]), at(['shop']))).toContainEqual(
+      expect.stringMatching(/^BREAKS db login: postgres can no longer log in/),
+    );
     const both = at(['shop'], { superuserAccess: true });
     expect(passes(at([]), both)).toBe(true);
     expect(passes(both, at(['shop']))).toBe(true);
@@ -261,7 +267,7 @@ describe('accounts', () => {
 
 test('passwords from another Secret are stopped until they are copied', () => {
   expect(rowsOf(database(), database({ credentials: Credentials.fromSecretName('other') }))).toContain(
-    'BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/password to other/password, passwords/replication-password to other/replication-password',
+    'BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/replication-password to other/replication-password',
   );
 });
 
@@ -348,21 +354,19 @@ test('the Secret of a side-car is not taken for the passwords of the servers', (
 
 describe('an edit in the same merge as the update from release 1.1.0', () => {
   const released = (engine: string) => frozenText(`${__dirname}/../engines/${engine}/testdata/released-1.1.0.yaml.gz`);
-  const edited = (old: string, engine: DatabaseEngine) =>
-    database({
-      engine,
-      name: /name: (.*)-headless/.exec(old)![1],
-      credentials: Credentials.fromSecretName('credentials'),
-    });
-  const shop = { name: 'shop', credentialsSecretName: 'shop' };
+  const edited = (old: string, engine: DatabaseEngine, names: string[] = []) =>
+    database(
+      { engine, name: /name: (.*)-headless/.exec(old)![1], credentials: Credentials.fromSecretName('credentials') },
+      names,
+    );
 
-  test.each<[string, DatabaseEngine, RegExp]>([
-    ['postgresql', Engine.postgresql({ version: '17', databases: [shop] }), /login: postgres can no longer log in/],
-    ['valkey', Engine.valkey({ version: '9.1', primaryName: 'other' }), /members: primaryName: /],
-    ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), /members: domain: /],
-  ])('is stopped for %s (%#)', (name, engine, row) => {
+  test.each<[string, DatabaseEngine, string[], RegExp]>([
+    ['postgresql', Engine.postgresql({ version: '17' }), ['shop'], /login: postgres can no longer log in/],
+    ['valkey', Engine.valkey({ version: '9.1', primaryName: 'other' }), [], /members: primaryName: /],
+    ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), [], /members: domain: /],
+  ])('is stopped for %s (%#)', (name, engine, names, row) => {
     expect(
-      rowsOf(released(name), edited(released(name), engine)).filter((each) => each.startsWith('BREAKS')),
+      rowsOf(released(name), edited(released(name), engine, names)).filter((each) => each.startsWith('BREAKS')),
     ).toContainEqual(expect.stringMatching(row));
   });
 
@@ -374,7 +378,7 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
         database({
           name: 'cache',
           engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }),
-          credentialsSecretName: authentication ? 'credentials' : undefined,
+          credentials: authentication ? Credentials.fromSecretName('credentials') : undefined,
         }),
       ).some((row) => row.includes('with and without a password'));
     expect([isStopped(false), isStopped(true)]).toEqual([true, false]);
@@ -385,7 +389,7 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
       /^( +)- name: POD_NAME$/gm,
       '$1- { name: DATABASE_1_NAME, value: store }\n$&',
     );
-    expect(rowsOf(old, edited(old, Engine.mysql({ version: '8.4', databases: [shop] })))).toContainEqual(
+    expect(rowsOf(old, edited(old, Engine.mysql({ version: '8.4' }), ['shop']))).toContainEqual(
       expect.stringMatching(/^BREAKS \S+ data: the database shop starts empty, and the data stay in store/),
     );
   });

@@ -62,7 +62,7 @@ describe.each([
   });
 
   test('no image with another C library is advised', () =>
-    expect(answer({}, { extensions: ['postgis'] })).toContain('FROM postgres:17-trixie'));
+    expect(answer({}, { extensions: ['postgis'] })).toContain('FROM docker.io/library/postgres:17-trixie'));
 
   const resources = { memory: { request: Size.gibibytes(1), limit: Size.gibibytes(1) } };
   const onArm = ({ workload }: StatefulDatabase) =>

@@ -46,7 +46,7 @@ test('a release that is not recorded is not known, and no value of it is shown',
     'masterauth',
     'hunter2',
   );
-  expect(text).toMatch(/^exit 0.*not known: whether valkey\/valkey:7.2 takes them/s);
+  expect(text).toMatch(/^exit 0.*not known: whether docker.io\/valkey\/valkey:7.2 takes them/s);
   expect(text).not.toContain('hunter2');
 });
 

@@ -97,6 +97,7 @@ const OF_OTHER_OBJECTS: readonly string[] = [
   'network/governing-service',
   'hygiene/network-policy',
   'hygiene/guards',
+  'hygiene/helper-nodes',
   'hygiene/vertical-autoscaler',
   'hygiene/growth',
   // An option of the engine, which the rule's own test applies.

@@ -3,7 +3,17 @@ import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { releasedLibrary } from '../disasters/released-library';
-import { AntiAffinity, Claim, Engine, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, Zones, Backups, Bucket } from '../../src';
+import {
+  AntiAffinity,
+  Claim,
+  Engine,
+  ReadinessModel,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  Zones,
+  Backups,
+  Bucket,
+} from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { losses } from '../../src/jest';
 import { readProvable } from '../../src/library/charts';
@@ -52,7 +62,9 @@ function summarize(chart: Chart, profile?: string): string {
 }
 
 const backups = Backups.toClaim(backupClaim());
-const UPLOADED = { backups: Backups.toBucket(Bucket.s3({ name: 'bucket', secretName: 'store' })) };
+const UPLOADED = {
+  backups: Backups.toBucket(Bucket.s3({ name: 'bucket', region: 'eu-central-1', secretName: 'store' })),
+};
 const SPREAD = { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE }] };
 const SHARED = { antiAffinity: AntiAffinity.PREFERRED };
 const standalone = true;
@@ -65,7 +77,7 @@ test.each<[string, object, Props, string]>([
   ['postgresql', {}, { ...SPREAD, replicas: 4 }, 'kept kept kept latest! all!'],
   ['postgresql', { parameters: { synchronous_commit: 'off' } }, {}, 'latest latest latest all! all!'],
   ['postgresql', { standalone }, { replicas: 1 }, 'kept kept! all! all! all!'],
-  ['postgresql', { standalone, parameters: { fsync: 'off' } }, { replicas: 1 }, 'kept all! all! all! all!'],
+  ['postgresql', { standalone, parameters: { fsync: 'off' } }, { replicas: 1 }, 'kept latest! all! all! all!'],
   ['postgresql', { standalone }, { replicas: 1, backups }, 'kept kept! backup! all! all!'],
   ['postgresql', { standalone }, { replicas: 1, ...UPLOADED }, 'kept kept! backup! backup! backup!'],
   ['postgresql', { standalone }, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
@@ -210,7 +222,9 @@ test('a suite searches each form that claims it, and only cells of three servers
 });
 
 test('each format has it, and the run passes', () => {
-  const report = prove(readProvable(database('mysql', { asynchronous: true })).input, { guarantees: ['availability/drainable'] });
+  const report = prove(readProvable(database('mysql', { asynchronous: true })).input, {
+    guarantees: ['availability/drainable'],
+  });
   expect(report.exitCode).toBe(0);
   expect(text(report)).toContain('Losing a zone or the cluster can cost all data: add backups to a bucket.');
   expect(text(report).replace(/\s+/g, ' ')).toContain(

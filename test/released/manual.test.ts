@@ -40,7 +40,9 @@ const PROGRAMS = [
 function withImports(text: string): string {
   if (text.startsWith('import ')) return text;
   const modules = { 'cdk8s': cdk8s, 'cdk8s-plus-28': kplus, 'cdk8s-stateful': library };
-  const origins = new Map(Object.entries(modules).flatMap(([from, all]) => Object.keys(all).map((name) => [name, from])));
+  const origins = new Map(
+    Object.entries(modules).flatMap(([from, all]) => Object.keys(all).map((name) => [name, from])),
+  );
   const used = [...new Set(text.match(/\b[A-Z]\w+/g))].filter((name) => origins.has(name));
   return `${used.map((name) => `import { ${name} } from '${origins.get(name)}';`).join('\n')}
     declare const app: import('cdk8s').App, chart: import('cdk8s').Chart, bucket: import('cdk8s-stateful').Bucket;
@@ -63,17 +65,28 @@ test('no program is missed', () => {
 
 test('the programs compile', () => {
   PROGRAMS.forEach(({ text }, index) => writeFileSync(`program-${index}.ts`, withImports(text)));
-  const paths = { 'cdk8s-stateful': [join(ROOT, 'src')], 'cdk8s-stateful/jest': [join(ROOT, 'src/jest')] };
-  const compilerOptions = { noEmit: true, strict: true, skipLibCheck: true, types: ['node', 'jest'], paths };
-  writeFileSync('tsconfig.json', JSON.stringify({ compilerOptions: { ...compilerOptions, module: 'preserve' } }));
+  const paths = {
+    'cdk8s-stateful': [join(ROOT, 'src/index.ts')],
+    'cdk8s-stateful/jest': [join(ROOT, 'src/jest/index.ts')],
+  };
+  const compilerOptions = { noEmit: true, declaration: false, noUnusedLocals: false, rootDir: '/', paths };
+  writeFileSync(
+    'tsconfig.json',
+    JSON.stringify({ extends: join(ROOT, 'tsconfig.json'), compilerOptions, include: ['*.ts'] }),
+  );
   symlinkSync(join(ROOT, 'node_modules'), 'node_modules');
   const tsc = join(ROOT, 'node_modules/typescript-native/bin/tsc');
-  expect(spawnSync(process.execPath, [tsc], { cwd: folder(), encoding: 'utf8' })).toMatchObject({ stdout: '', status: 0 });
+  expect(spawnSync(process.execPath, [tsc], { cwd: folder(), encoding: 'utf8' })).toMatchObject({
+    stdout: '',
+    status: 0,
+  });
 }, 300_000);
 
 test.each(PROGRAMS)('program %# of $page runs', ({ text }) => {
   // docs/programs.test.ts runs the matchers of the page about tests.
-  const withoutTests = text.replace('Testing.app()', "new (require('cdk8s').App)()").replace(/^test\([^]*/m, 'chart.node.root.synth();');
+  const withoutTests = text
+    .replace('Testing.app()', "new (require('cdk8s').App)()")
+    .replace(/^test\([^]*/m, 'chart.node.root.synth();');
   const objects = objectsOfProgram(withoutTests);
   expect(objects.map(({ kind }) => kind)).toContain('StatefulSet');
   expect(refusals('1.34', objects)).toEqual([]);

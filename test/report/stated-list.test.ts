@@ -86,10 +86,10 @@ test('no format says that nothing has to change while all data can be lost', () 
   }
 });
 
-test('a condition has a mark of its own, and keeps the mark of earlier releases in a snapshot', () => {
+test('a condition has a mark of its own, also in a snapshot', () => {
   const gated = web('', { pod: 'readinessGates: [{ conditionType: example.com/ready }]' });
   expect(new Set(Object.values(MARKS)).size).toBe(Object.keys(MARKS).length);
   expect(flat(text(reportOn(gated)))).toMatch(/\* start [^✓]*That holds only if .*conditions that are marked with \*/);
   expect(text(reportOn(gated))).not.toMatch(/^ {2}\? /m);
-  expect(guarantees(gated)).toMatch(/^ {2}\? start +starts from nothing, only if/m);
+  expect(guarantees(gated)).toMatch(/^ {2}\* start +starts from nothing, only if/m);
 });

@@ -138,6 +138,8 @@ test('Restore a backup: a dropped table comes back', async () => {
   );
   const { primary } = await rolesOf(site, 'orders-restored');
   expect(await ask(cluster, primary, 'SELECT count(*) FROM items', 'shop')).toBe(String(rows.length));
+  const vacuum = snippet('reference/engines/postgresql', 'vacuumdb');
+  expect(await cluster.type(`kubectl exec ${primary} -c postgresql -- ${vacuum}`)).toContain('database "shop"');
 
   await cluster.type(`cd "$(mktemp -d)" && ${snippet('how-to/recover-a-database', 'copy-table')}`);
   // The whole restore below gives this row up.

@@ -10,7 +10,7 @@ import { refuse } from '../validation/refuse';
 export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {
   const props = withCacheProps(where, written);
   const needsGenerated = props.credentials === undefined && profileOf(props.engine).requiresCredentials;
-  return needsGenerated ? { ...props, credentials: Credentials.generated() } : props;
+  return needsGenerated ? extended(props, { credentials: Credentials.generated() }) : props;
 }
 
 function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): StatefulDatabaseProps {
@@ -26,5 +26,11 @@ function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): Statef
     );
   }
   const memory = { request: resources?.memory?.request ?? limit, limit };
-  return { ...props, claim, resources: { ...resources, memory } };
+  return extended(props, { claim, resources: { ...resources, memory } });
+}
+
+/** Unlike a spread, it keeps the properties that are getters of a class. */
+function extended(props: StatefulDatabaseProps, more: Partial<StatefulDatabaseProps>): StatefulDatabaseProps {
+  const copy = Object.create(Object.getPrototypeOf(props));
+  return Object.defineProperties(copy, Object.getOwnPropertyDescriptors({ ...props, ...more }));
 }

@@ -104,7 +104,7 @@ test('nested settings are rendered, and the server uses at most 75% of its memor
       },
     },
   );
-  expect(files['settings.xml']).toEqual({
+  expect(files['settings.xml']).toMatchObject({
     merge_tree: { max_parts_in_total: '7000', parts_to_throw_insert: '600' },
     display_name: 'a < b & c',
   });

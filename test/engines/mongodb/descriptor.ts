@@ -16,7 +16,7 @@ export const mongodb: Descriptor = {
   },
   applications: {
     environment: {
-      MONGODB_URI: 'mongodb://db-client/stock?replicaSet=db&authSource=admin',
+      MONGODB_URI: 'mongodb://db-client/stock?replicaSet=db&authSource=admin&connectTimeoutMS=5000',
       MONGODB_DATABASE: 'stock',
       MONGODB_USER: 'clerk',
     },

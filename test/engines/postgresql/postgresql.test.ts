@@ -75,7 +75,8 @@ test('a database synthesizes these objects', () => {
     securityContext: { fsGroup: 999, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999 },
     terminationGracePeriodSeconds: 300,
   });
-  expect(automountServiceAccountToken).toBe(false);
+  // Patroni needs the token.
+  expect(automountServiceAccountToken).toBe(true);
 });
 
 test.each([
@@ -94,7 +95,7 @@ test('parameters of the user override the defaults', () => {
   const parameters = { max_connections: '200', wal_keep_size: '2GB' };
   const objects = database({ version: '17', parameters });
   expect(parametersOf(objects)).toMatchObject(parameters);
-  expect(filesOf(objects)['sizes.conf']).not.toContain('wal_keep_size');
+  expect(filesOf(objects)['sizes.conf']).not.toMatch(/^wal_keep_size/m);
 });
 
 test.each([
@@ -175,8 +176,9 @@ test('the exporter connects through the socket without a password', () => {
   });
   // A probe of the exporter could make the server's pod unready.
   expect(exporter.readinessProbe ?? exporter.startupProbe ?? exporter.livenessProbe).toBeUndefined();
-  for (const container of [server, exporter])
-    expect(container.volumeMounts).toContainEqual({ name: 'socket', mountPath: '/var/run/postgresql' });
+  const socket = { name: 'socket', mountPath: '/var/run/postgresql' };
+  expect(server.volumeMounts).toContainEqual(socket);
+  expect(exporter.volumeMounts).toContainEqual({ ...socket, readOnly: true });
   expect(objects.find((object) => object.metadata.name === 'db-metrics').spec).toEqual({
     clusterIP: 'None',
     publishNotReadyAddresses: true,

@@ -13,6 +13,8 @@ export const valkey: Descriptor = {
   },
   applications: {
     environment: {
+      REDIS_HOST: 'db-read-write',
+      REDIS_PORT: '6379',
       REDIS_SENTINEL_HOST: 'db-sentinel',
       REDIS_SENTINEL_PORT: '26379',
       REDIS_MASTER_NAME: 'db',

@@ -1,14 +1,7 @@
 /** Goal: `prove` and `plan` see two databases that upload their backups under one name to one place. */
 import { ApiObject, Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
 import { releasedLibrary } from '../../disasters/released-library';
-import {
-  Backups,
-  Bucket,
-  Engine,
-  S3BucketOptions,
-  StatefulDatabase,
-  StatefulDatabaseProps,
-} from '../../../src';
+import { Backups, Bucket, Engine, S3BucketOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { planOfUnits } from '../../../src/plan';
 import { prove } from '../../../src/prove';
 import { planText } from '../../../src/report/plan/text';

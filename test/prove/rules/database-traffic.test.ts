@@ -1,6 +1,6 @@
 import { Cron } from 'cdk8s';
 import { HELPERS, findingsBy, policy, reports, shop, workloadsIn, yamlOf } from './database';
-import { Backups, Engine } from '../../../src';
+import { Backups } from '../../../src';
 import { backupClaim } from '../../engines/shared/synthesized';
 
 const check = (text: string) => findingsBy('hygiene/database-traffic', text);
@@ -10,15 +10,22 @@ const NEIGHBOURS = { to: [{ podSelector: {} }] };
 const API_SERVER = { to: [{ ipBlock: { cidr: '192.0.2.1/32' } }], ports: [{ port: 6443 }] };
 const egress = (...rules: object[]) => policy('egress', { policyTypes: ['Egress'], egress: rules });
 
-it.each(['Ingress', 'Egress'])('names every pod under a default deny of %s', (type) => {
-  const findings = check(SHOP + policy('deny', { policyTypes: [type] }));
-  expect(workloadsIn(findings)).toEqual(['api', 'db', ...HELPERS]);
+it('names every pod that needs the network under a default deny of Egress', () => {
+  const findings = check(SHOP + policy('deny', { policyTypes: ['Egress'] }));
+  expect(workloadsIn(findings)).toEqual(['api', 'db', ...HELPERS.filter((name) => name !== 'db-bind')]);
+});
+
+it("names the clients under a default deny of Ingress, if the database's own policy is missing", () => {
+  const deny = policy('deny', { policyTypes: ['Ingress'] });
+  expect(check(SHOP + deny)).toEqual([]);
+  const findings = check(SHOP.replace(/^.*"kind":"NetworkPolicy".*$/gm, '') + deny);
+  expect(workloadsIn(findings)).toEqual(['api', 'db', ...HELPERS.filter((name) => !/bind|record/.test(name))]);
 });
 
 it('names the pods that need the API server', () => {
-  expect(workloadsIn(check(SHOP + egress(DNS, NEIGHBOURS)))).toEqual(['db-accounts', 'db-orders-migrate', 'db-pooler']);
-  const failover = shop({ props: { engine: Engine.postgresql({ version: '17', failover: { image: 'patroni:17' } }) } });
-  expect(check(failover + egress(DNS, NEIGHBOURS))[0].message).toMatch(/^StatefulSet db cannot reach the API server/);
+  const findings = check(SHOP + egress(DNS, NEIGHBOURS));
+  expect(workloadsIn(findings)).toEqual(['db', 'db-accounts', 'db-orders-migrate', 'db-pooler', 'db-record']);
+  expect(findings[0].message).toMatch(/^StatefulSet db cannot reach the API server/);
 });
 
 it('knows that a verification needs no server', () => {

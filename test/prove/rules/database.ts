@@ -2,14 +2,7 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { diagnosticsOf } from './sound';
-import {
-  AntiAffinity,
-  Backups,
-  Engine,
-  InitialData,
-  StatefulDatabase,
-  type StatefulDatabaseProps,
-} from '../../../src';
+import { AntiAffinity, Backups, Engine, InitialData, StatefulDatabase, type StatefulDatabaseProps } from '../../../src';
 import type { Diagnostic } from '../../../src/manifest/diagnostic';
 
 export type Props = Partial<StatefulDatabaseProps>;
@@ -69,7 +62,15 @@ export function workloadsIn(findings: readonly Diagnostic[]): string[] {
   return [...new Set(names.map((name) => name.replace(/-[\da-f]{8}$/, '')))].sort();
 }
 
-export const HELPERS = ['db-accounts', 'db-backup', 'db-orders-migrate', 'db-pooler', 'db-restore'];
+export const HELPERS = [
+  'db-accounts',
+  'db-backup',
+  'db-bind',
+  'db-orders-migrate',
+  'db-pooler',
+  'db-record',
+  'db-restore',
+];
 
 export const policy = (name: string, spec: object): string =>
   yamlOf([

@@ -6,9 +6,7 @@ function messagesFor(extension: string, props?: Props): string[] {
 }
 
 test('an extension that the image lacks is an error', () => {
-  expect(messagesFor('vector')).toEqual([
-    expect.stringMatching(/^error: StatefulSet db declares vector,/),
-  ]);
+  expect(messagesFor('vector')).toEqual([expect.stringMatching(/^error: StatefulSet db declares vector,/)]);
 });
 
 test('a bundled extension passes, and so does the advised image', () => {

@@ -1,5 +1,5 @@
 import { Node, NodeTaintQuery } from 'cdk8s-plus-28';
-import { HELPERS, type Shop, advisedBy, evaluate, findingsBy, shop, workloadsIn } from './database';
+import { type Shop, evaluate, findingsBy, shop, workloadsIn } from './database';
 import { object } from './sound';
 import { planOf } from '../../plan/manifests';
 
@@ -9,20 +9,28 @@ const edit: Shop['edit'] = ({ workload }) =>
   workload.scheduling.tolerate(Node.tainted(NodeTaintQuery.is('dedicated', 'db')));
 const SHOP = shop({ edit });
 
-it('reports the pods that lack the tolerations of the servers', () => {
+it('reports a migration, whose application lacks the tolerations of the servers', () => {
   const findings = check(SHOP + TAINTED);
-  expect(workloadsIn(findings)).toEqual(HELPERS);
+  expect(workloadsIn(findings)).toEqual(['db-orders-migrate']);
   const [, node] = /scheduling\.tolerate\((.*)\) of the application/.exec(
     findings.map(({ advice }) => advice).join('\n'),
   )!;
   const mended = shop({
-    typed: advisedBy(findings),
     edit: (database, api) => {
       edit(database, api);
       api.scheduling.tolerate(evaluate(`node: ${node}`).node);
     },
   });
   expect(check(mended + TAINTED)).toEqual([]);
+});
+
+it('reports a pod whose own scheduling replaces those tolerations', () => {
+  const adviceFor = (options: string) =>
+    check(shop({ edit, typed: `accounts: { ${options} }` }) + TAINTED).find(({ message }) =>
+      message.includes('db-accounts'),
+    )?.advice;
+  const advice = adviceFor("scheduling: { tolerate: Node.tainted(NodeTaintQuery.exists('other')) }");
+  expect(adviceFor(/^write (.*) in the options of the accounts/.exec(advice!)![1])).toBeUndefined();
 });
 
 it('accepts another node, and nodes that are not known', () => {

@@ -9,10 +9,17 @@ it('names the option for each public image', () => {
     replicas: 1,
     image: 'mirror.example/library/postgres:17',
     metrics: true,
-    backups: Backups.toBucket(Bucket.s3({ name: 'backups', secretName: 'store', rcloneImage })),
+    backups: Backups.toBucket(Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store', rcloneImage })),
   });
   const findings = check(shop({ props: props() }));
-  expect(workloadsIn(findings)).toEqual(['db', 'db-accounts', 'db-backup', 'db-orders-migrate', 'db-pooler', 'db-record']);
+  expect(workloadsIn(findings)).toEqual([
+    'db',
+    'db-accounts',
+    'db-backup',
+    'db-orders-migrate',
+    'db-pooler',
+    'db-record',
+  ]);
   expect(findings.every(({ severity }) => severity === 'warning')).toBe(true);
   const imageFor = (option: string) => findings.find(({ advice }) => advice!.includes(option))!.advice!.split("'")[1];
   const mirrored = props(imageFor('exporterImage'), imageFor('rcloneImage'));

@@ -85,14 +85,11 @@ it('leads OpenSearch on OpenShift to its own user and another SCC', () => {
   expect(findings).toMatchObject([{ severity: 'error' }]);
   const withUser = onOpenShift(advisedBy(findings));
   expect(findingsBy('hygiene/image-user', withUser)).toEqual([]);
-  const [, role, account] = /ClusterRole (\S+) for the ServiceAccount (\S+)/.exec(
-    findingsBy('hygiene/openshift-user', withUser)[0].advice!,
-  )!;
-  const fields = `roleRef: {kind: ClusterRole, name: "${role}"}, subjects: [{kind: ServiceAccount, name: ${account}}]`;
-  expect(
-    findingsBy(
-      'hygiene/openshift-user',
-      `${withUser}---\n${other('rbac.authorization.k8s.io/v1 RoleBinding', 'scc', fields)}`,
-    ),
-  ).toEqual([]);
+  const bindings = findingsBy('hygiene/openshift-user', withUser).map(({ advice }, index) => {
+    const [, role, account] = /ClusterRole (\S+) for the ServiceAccount (\S+)/.exec(advice!)!;
+    const fields = `roleRef: {kind: ClusterRole, name: "${role}"}, subjects: [{kind: ServiceAccount, name: ${account}}]`;
+    return `---\n${other('rbac.authorization.k8s.io/v1 RoleBinding', `scc-${index}`, fields)}`;
+  });
+  expect(bindings).not.toEqual([]);
+  expect(findingsBy('hygiene/openshift-user', [withUser, ...bindings].join('\n'))).toEqual([]);
 });

@@ -6,6 +6,7 @@ const SHOP = shop();
 const quota = (hard: string) => object('v1', 'ResourceQuota', 'team', `spec: {hard: {${hard}}}`);
 const range = (item: string) => object('v1', 'LimitRange', 'team', `spec: {limits: [{type: Container, ${item}}]}`);
 const RESTRICTED = namespace({ labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } });
+const ISTIO = namespace({ labels: { 'istio-injection': 'enabled' } });
 const OPENSHIFT = namespace({ annotations: { 'openshift.io/sa.scc.uid-range': '1000680000/10000' } });
 
 it('finds no error in a plain namespace', () => {
@@ -15,9 +16,9 @@ it('finds no error in a plain namespace', () => {
 describe('a quota', () => {
   const check = (text: string) => findingsBy('hygiene/quota', text);
 
-  it('refuses the other pods if only the servers have limits', () => {
-    const limited = shop({ typed: 'resources: { cpu: { limit: Cpu.units(1) } }' }) + quota('limits.cpu: 100');
-    expect(workloadsIn(check(limited))).toEqual(HELPERS);
+  it('refuses all pods without limits', () => {
+    const limited = SHOP + quota('limits.cpu: 100');
+    expect(workloadsIn(check(limited))).toEqual(['db', ...HELPERS]);
     expect(check(limited + range('default: {cpu: 1}'))).toEqual([]);
     expect(check(limited + range('default: {memory: 1Gi}'))).toHaveLength(1);
   });
@@ -26,7 +27,14 @@ describe('a quota', () => {
     expect(check(SHOP + quota('pods: 3'))).toMatchObject([
       { severity: 'error', advice: expect.stringContaining('raise pods to 7 ') },
     ]);
-    expect(workloadsIn(check(SHOP + quota('pods: 6')))).toEqual(['db', 'db-backup', 'db-orders-migrate', 'db-restore']);
+    expect(workloadsIn(check(SHOP + quota('pods: 6')))).toEqual([
+      'db',
+      'db-backup',
+      'db-bind',
+      'db-orders-migrate',
+      'db-record',
+      'db-restore',
+    ]);
     expect(check(SHOP + quota('pods: 7'))).toEqual([]);
   });
 });
@@ -54,9 +62,10 @@ it('OpenShift refuses the ids of every pod', () => {
   expect(workloadsIn(findings)).toEqual(['db', ...HELPERS]);
 });
 
-it('a mesh holds up the copy of a standby, and the Jobs', () => {
-  const findings = findingsBy('hygiene/mesh-init', SHOP + namespace({ labels: { 'istio-injection': 'enabled' } }));
-  expect(workloadsIn(findings)).toEqual(['db', 'db-backup', 'db-orders-migrate', 'db-restore']);
+it('a mesh without native sidecars holds up the start of a server, and the Jobs', () => {
+  const withoutNative = SHOP.replaceAll('nativeSidecar', 'other');
+  const findings = findingsBy('hygiene/mesh-init', withoutNative + ISTIO);
+  expect(workloadsIn(findings)).toEqual(['db', 'db-backup', 'db-bind', 'db-orders-migrate', 'db-record', 'db-restore']);
 });
 
 describe('a securityContext without a user', () => {
@@ -77,14 +86,19 @@ describe('a securityContext without a user', () => {
 
 it.each([
   ['quota', quota('requests.cpu: 100, requests.memory: 100Gi')],
+  ['resources', ''],
+  ['mesh-init', ISTIO],
+  ['mesh-init', namespace({ annotations: { 'linkerd.io/inject': 'enabled' } })],
+  ['database-traffic', policy('deny', { policyTypes: ['Ingress'] })],
+])('the defaults pass hygiene/%s for all pods (%#)', (name, platform) => {
+  expect(findingsBy(`hygiene/${name}`, SHOP + platform)).toEqual([]);
+});
+
+it.each([
   ['quota', quota('limits.cpu: 100')],
   ['quota', quota('limits.memory: 100Gi, requests.cpu: 100')],
-  ['resources', ''],
   ['openshift-user', OPENSHIFT],
-  ['mesh-init', namespace({ labels: { 'istio-injection': 'enabled' } })],
-  ['mesh-init', namespace({ annotations: { 'linkerd.io/inject': 'enabled' } })],
   ['network-policy', policy('deny', { policyTypes: ['Ingress', 'Egress'] })],
-  ['database-traffic', policy('deny', { policyTypes: ['Ingress'] })],
   ['database-traffic', policy('deny', { policyTypes: ['Ingress', 'Egress'] })],
 ])('the line that hygiene/%s prints mends all pods (%#)', (name, platform) => {
   const rule = `hygiene/${name}`;

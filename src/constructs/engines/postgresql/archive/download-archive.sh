@@ -5,7 +5,7 @@
 # exit-if-restored.sh), and those of connect.sh and choose-base.sh.
 
 if [ -e "${FILLED_FLAG:-}" ]; then exit 0; fi
-#include ../../../backup/bucket/connect.sh
+#include ../../../toolkit/dumps/connect.sh
 #include choose-base.sh
 #include ../server/first-segment.sh
 

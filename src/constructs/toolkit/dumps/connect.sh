@@ -4,9 +4,9 @@
 # Variables: those of store.sh. If the user has named them, KEY_FOLDER, ENCRYPTION_FOLDER and CA_FOLDER.
 # Also uses the variables RCLONE_CONFIG_STORE_ENDPOINT and STORE.
 
-#include ../../toolkit/dumps/store.sh
-#include ../../toolkit/dumps/newest-in-store.sh
-#include ../../toolkit/dumps/entries.sh
+#include store.sh
+#include newest-in-store.sh
+#include entries.sh
 
 # Without the slash, rclone asks whether the path is a file, which a key that only writes may not do.
 store=$store/
