@@ -188,7 +188,13 @@ export const EXPECTATIONS: readonly Expectation[] = [
     names: ['maxStorage'],
     answers: ['rolls', 'live', '`missing-configuration`'],
     reason:
-      'The pods get a sidecar and a ServiceAccount. A removal prunes that account, but the pods keep its name: `plan` prints the line to add. Patroni has an account anyway.',
+      'The pods get a sidecar and a ServiceAccount. A removal prunes that account, but the pods keep its name: `plan` prints the line to add.',
+  },
+  {
+    names: ['maxStorage'],
+    engines: ['postgresql'],
+    answers: ['rolls', 'live', 'rolls'],
+    reason: 'The pods get a sidecar. They have a ServiceAccount anyway, for Patroni.',
   },
   {
     names: ['isFormed'],

@@ -90,7 +90,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   evictableJobs: { values: [true], props: { backups: Backups.toClaim(backupClaim()) } },
   metrics: { values: [true] },
   metricsClients: {
-    values: [[], block('10.0.0.0/8')],
+    values: [block('10.0.0.0/8'), block('192.168.0.0/16')],
     props: { metrics: true, clients: [] },
   },
   backups: { values: [Backups.toClaim(backupClaim()), Backups.toClaim(backupClaim(), { schedule: Cron.weekly() })] },
@@ -109,7 +109,8 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   disruptionBudget: { values: [DisruptionBudget.none()] },
   antiAffinity: { values: [AntiAffinity.NONE, AntiAffinity.PREFERRED] },
   topologySpreadConstraints: {
-    values: [spread(WhenUnsatisfiable.SCHEDULE_ANYWAY), spread(WhenUnsatisfiable.DO_NOT_SCHEDULE)],
+    // The second value is the default.
+    values: [spread(WhenUnsatisfiable.DO_NOT_SCHEDULE), spread(WhenUnsatisfiable.SCHEDULE_ANYWAY)],
   },
   zones: { values: [Zones.fromNode()] },
   priorityClassName: { values: ['high', 'higher'] },

@@ -23,7 +23,7 @@ export const USES: { readonly [struct: string]: string } = {
     "engine: Engine.cassandra({ version: '5.0', databases: [{ name: 'shop', credentialsSecretName: 'shop', FIELD }] })",
   ),
   AtLeastReadyOptions: `${database()} db.require(Guarantee.atLeastReady(2, { FIELD }))`,
-  Guards: database('guards: { FIELD }'),
+  Guards: `new GuardPolicies(chart, 'guards'); ${database('guards: { FIELD }')}`,
   AzureBucketOptions: database(
     "backups: Backups.toBucket(Bucket.azure({ name: 'bucket', account: 'shop', secretName: 'store', FIELD }))",
   ),
@@ -126,7 +126,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'Duration': 'Duration.days(2)',
   'ExternalTrafficPolicy': 'ExternalTrafficPolicy.LOCAL',
   'GoverningService': "GoverningService.existing('sample')",
-  'Guards': '{ order: true }',
+  'Guards': '{ order: true, installedPolicies: true }',
   'AnyStatefulSetOptions.name': "'b'",
   'AnyStatefulSetOptions.guarantees': '[Guarantee.updatesInOrder()]',
   'Operation[]': '[Operation.DRAIN]',

@@ -10,11 +10,7 @@ import { OPTIONS, PROPERTIES } from '../edits/rows';
 import { ENGINES } from '../engines';
 import { changed } from '../plan/manifests';
 
-const ofManifests = (text: string): string =>
-  overview(
-    text.split('\n---\n').map((each) => JSON.parse(each)),
-    { complete: true },
-  );
+const ofManifests = (text: string): string => overview(text.split('\n---\n').map((each) => JSON.parse(each)));
 const overviews = new Map<string, string>();
 function ofProgram(program: string): string {
   if (!overviews.has(program)) overviews.set(program, ofManifests(manifestsOf(program)));
@@ -47,11 +43,17 @@ describe.each(Object.entries(USES))('%s', (struct, use) => {
   });
 });
 
+/** `defaults` selects nothing, and PostgreSQL has no choice of the other two. */
+const NOT_OF_POSTGRESQL = ['defaults', 'podManagementPolicy', 'zones'];
+const PROPERTIES_TO_TRY: { readonly [engine: string]: readonly string[] | undefined } = {
+  postgresql: Object.keys(PROPERTIES).filter((name) => !NOT_OF_POSTGRESQL.includes(name)),
+  kafka: ['zones'],
+  zookeeper: ['podManagementPolicy'],
+};
+
 describe.each(ENGINES)('$name', (engine) => {
   const options = Object.keys(OPTIONS[engine.name]![1]);
-  const properties = { postgresql: Object.keys(PROPERTIES).filter((name) => name !== 'zones'), kafka: ['zones'] }[
-    engine.name as string
-  ];
+  const properties = PROPERTIES_TO_TRY[engine.name];
 
   test.each([...options, ...(properties ?? [])])('%s', (name) => {
     const pairs = versionsOf(engine, name)

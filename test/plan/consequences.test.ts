@@ -84,7 +84,7 @@ test('a higher first ordinal removes the pod that the replicas of an asynchronou
   const plan = planOf(old, wanted);
   expect(plan.exitCode).toBe(1);
   expect(planText(plan)).toContain(`BREAKS    db  first ordinal 0 -> 1
-  needed    db-0: the other pods still look for db-0.db-headless
+  needed    db-0: the other pods become ready only after the first one
   writes    none if the primary is db-0
 `);
 });

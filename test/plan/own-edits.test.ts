@@ -255,13 +255,13 @@ describe('accounts', () => {
     expect(passes(at(['shop', 'store']), at(['store']))).toBe(true);
   });
 
-  test('the first database would shut the superuser out, unless it keeps its access', () => {
-    expect(rowsOf(at([]), at(['shop']))).toContainEqual(
+  test('the superuser loses its access only once another role is declared', () => {
+    const closed = { superuserAccess: false };
+    expect(rowsOf(at([]), at(['shop'], closed))).toContainEqual(
       expect.stringMatching(/^BREAKS db login: postgres can no longer log in/),
     );
-    const both = at(['shop'], { superuserAccess: true });
-    expect(passes(at([]), both)).toBe(true);
-    expect(passes(both, at(['shop']))).toBe(true);
+    expect(passes(at([]), at(['shop']))).toBe(true);
+    expect(passes(at(['shop']), at(['shop'], closed))).toBe(true);
   });
 });
 
@@ -361,7 +361,7 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
     );
 
   test.each<[string, DatabaseEngine, string[], RegExp]>([
-    ['postgresql', Engine.postgresql({ version: '17' }), ['shop'], /login: postgres can no longer log in/],
+    ['postgresql', Engine.postgresql({ version: '17', superuserAccess: false }), ['shop'], /login: postgres can no longer log in/],
     ['valkey', Engine.valkey({ version: '9.1', primaryName: 'other' }), [], /members: primaryName: /],
     ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), [], /members: domain: /],
   ])('is stopped for %s (%#)', (name, engine, names, row) => {

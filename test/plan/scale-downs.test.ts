@@ -39,7 +39,7 @@ describe('members', () => {
 
   test('of a StatefulDatabase are known', () =>
     expect(answer(shop(), shop({ props: { replicas: 2 } }))).toMatch(
-      /^(?!.*(?:members|Not known)).*loses 1 standby.*Exit 0/,
+      /^(?!.*not known).*loses 1 standby.*leave by themselves.*Exit 0/i,
     ));
 });
 

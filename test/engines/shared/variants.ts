@@ -68,7 +68,11 @@ function continuousVariants(descriptor: Descriptor): Variant[] {
     backups: Backups.toBucket(bucket, { verify: { schedule: Cron.weekly() } }),
     initialData: InitialData.fromBackups(bucket),
   });
-  return [{ name: 'postgresql, failover, continuous backups', objects }];
+  const replaying = synthesize({ ...plain(descriptor, { options: {} }), initialData: InitialData.fromArchive({ bucket }) });
+  return [
+    { name: 'postgresql, failover, continuous backups', objects },
+    { name: 'postgresql, failover, from an archive', objects: replaying },
+  ];
 }
 
 /** Without a bootstrap marker, these engines have a start script only to search an existing PVC. */
