@@ -89,14 +89,16 @@ describe.each([...ESCAPING, ...OTHERS])('%s with %j', (name, options) => {
 });
 
 test.each(ESCAPING)('%s with %j leaves the variables of the library and $$ as text', (name, options) => {
-  const text = '$(POD_NAME) $(POSTGRES_PASSWORD) $(PASSWORD) $$ $$(MINE)';
+  // A standalone server has no POD_NAME.
+  const own = 'standalone' in options ? 'PGDATA' : 'POD_NAME';
+  const text = `$(${own}) $(POSTGRES_PASSWORD) $(PASSWORD) $$ $$(MINE)`;
   expect(
     warningsOf(() => {
       expect(received(synthesize(name, options, `<<${text} $(MINE)>>`, addVariables({ MINE: 'given' })))).toEqual([
         `${text} given`,
       ]);
     }),
-  ).toContain("addVariable('POD_NAME'");
+  ).toContain(`addVariable('${own}'`);
 });
 
 test.each(ESCAPING)('%s with %j expands POD_NAME if the user adds it, as the warning says', (name, options) => {
