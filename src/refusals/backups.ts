@@ -1,11 +1,5 @@
-import type { Refusal, RefusalStep } from './refusal';
+import type { Refusal } from './refusal';
 
-export const REPLAY_ARCHIVE: RefusalStep = {
-  text: 'Replay the WAL archive (not with failover):',
-  command: 'kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name',
-};
-
-/** Refusals of backups, archives and restores. */
 export const BACKUP_REFUSALS: readonly Refusal[] = [
   {
     id: 'backup-claim-full',

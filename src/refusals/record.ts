@@ -1,4 +1,3 @@
-import { REPLAY_ARCHIVE } from './backups';
 import type { Refusal, RefusalStep } from './refusal';
 
 const RESTORE: RefusalStep = {

@@ -69,7 +69,7 @@ test.each([[[0, 1, 2]], [[2, 1, 0]]])(
       CDK8S_STATEFUL_LOCK: `orders-shop-migrations/.lock-${job.metadata.name.slice(-8)}`,
     });
     expect(objects.filter(({ data }) => data?.[key]).map(({ metadata }) => metadata.name)).toEqual(['orders-accounts']);
-    expect(volumes.map(({ name }: any) => name)).toEqual(['migration-token', 'token']);
+    expect(volumes.map(({ name }: any) => name)).toEqual(['migration-token', 'token', 'database-scripts']);
     expect(JSON.stringify(affinity)).toContain('{"app":"api"}');
     const policy = objects.find(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.name === 'cache');
     expect(JSON.stringify(policy)).toContain('"migration"');

@@ -1,19 +1,26 @@
-/** Goal: `plan` says what `accounts` of a StatefulDatabase changes. */
+/** Goal: for the manifests of 1.7.0, whose engines have the option `databases`, `plan` says what `accounts` changes. */
 import { Size, Testing, Yaml } from 'cdk8s';
 import { planOf } from './manifests';
-import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { StatefulDatabaseProps } from '../../src';
 import { deployment } from '../connections/clients';
+import { releasedLibrary } from '../disasters/released-library';
 
-function manifests(props: Partial<StatefulDatabaseProps> = {}, names: readonly string[] = []): string {
+const { Credentials, Defaults, Engine, StatefulDatabase }: any = releasedLibrary('1.7.0');
+
+function manifests(props: Partial<StatefulDatabaseProps> = {}, names = ['shop']): string {
   const chart = Testing.chart();
-  const database = new StatefulDatabase(chart, 'orders', {
-    engine: Engine.postgresql({ version: '17' }),
+  const engine = Engine.postgresql({
+    version: '17',
+    databases: names.map((name) => ({ name, credentialsSecretName: name })),
+  });
+  new StatefulDatabase(chart, 'orders', {
+    defaults: Defaults.V1_7,
+    engine,
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials: Credentials.fromSecretName('passwords'),
     ...props,
   });
-  for (const name of names) database.addDatabase(name, { credentials: Credentials.fromSecretName(name) });
   return Yaml.stringify(...Testing.synth(chart));
 }
 
@@ -23,18 +30,18 @@ function planned(rule: string, before: string, after: string): { exitCode: numbe
   return { exitCode, text: details.map(({ label, lines }) => `${label}: ${lines.join(' ')}`).join('\n') };
 }
 
-test('a further database restarts no server', () => {
-  expect(planned('rollout', manifests({}, ['shop']), manifests({}, ['shop', 'stock']))).toEqual({
-    exitCode: 0,
-    text: '',
-  });
+test('a new entry of databases names `accounts: {}`, with which it restarts no server', () => {
+  const both = ['shop', 'stock'];
+  expect(planned('accounts-deployment', manifests(), manifests({}, both)).text).toContain('add accounts: {}');
+  expect(planned('rollout', manifests(), manifests({}, both)).text).not.toBe('');
+  expect(planned('rollout', manifests({ accounts: {} }), manifests({ accounts: {} }, both)).text).toBe('');
 });
 
 test('the loss of the Deployment names `accounts: {}`, and fails if a pod reads the Secret of a login', () => {
   const env = [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'orders-login-shop', key: 'password' } } }];
   const reader = `---\n${Yaml.stringify(deployment(Testing.chart(), 'api', env).toJson())}`;
-  const before = manifests({}, ['shop']);
-  expect(planned('accounts-deployment', manifests({ accounts: {} }), manifests())).toEqual({
+  const before = manifests({ accounts: {} });
+  expect(planned('accounts-deployment', before, manifests())).toEqual({
     exitCode: 0,
     text: expect.stringContaining('add accounts: {}'),
   });

@@ -361,7 +361,12 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
     );
 
   test.each<[string, DatabaseEngine, string[], RegExp]>([
-    ['postgresql', Engine.postgresql({ version: '17', superuserAccess: false }), ['shop'], /login: postgres can no longer log in/],
+    [
+      'postgresql',
+      Engine.postgresql({ version: '17', superuserAccess: false }),
+      ['shop'],
+      /login: postgres can no longer log in/,
+    ],
     ['valkey', Engine.valkey({ version: '9.1', primaryName: 'other' }), [], /members: primaryName: /],
     ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), [], /members: domain: /],
   ])('is stopped for %s (%#)', (name, engine, names, row) => {

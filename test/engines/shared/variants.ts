@@ -68,7 +68,10 @@ function continuousVariants(descriptor: Descriptor): Variant[] {
     backups: Backups.toBucket(bucket, { verify: { schedule: Cron.weekly() } }),
     initialData: InitialData.fromBackups(bucket),
   });
-  const replaying = synthesize({ ...plain(descriptor, { options: {} }), initialData: InitialData.fromArchive({ bucket }) });
+  const replaying = synthesize({
+    ...plain(descriptor, { options: {} }),
+    initialData: InitialData.fromArchive({ bucket }),
+  });
   return [
     { name: 'postgresql, failover, continuous backups', objects },
     { name: 'postgresql, failover, from an archive', objects: replaying },

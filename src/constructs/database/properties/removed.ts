@@ -15,7 +15,11 @@ const REMOVED = [
   ['the database', 'credentialsSecretKeys', 'credentials: Credentials.fromSecretName(name, keys)'],
   ['backups', 'objectStore', 'backups: Backups.toBucket(bucket)'],
   ['the engine', 'archive', 'backups: Backups.toBucket(bucket)'],
-  ['the engine', 'databases', 'addDatabase(name, { credentials: Credentials.fromSecretName(secret) }) for each entry, and for PostgreSQL superuserAccess: false'],
+  [
+    'the engine',
+    'databases',
+    'addDatabase(name, { credentials: Credentials.fromSecretName(secret) }) for each entry, and for PostgreSQL superuserAccess: false',
+  ],
 ] as const;
 
 export function refuseRemovedProperties(where: IConstruct, props: StatefulDatabaseProps): void {
