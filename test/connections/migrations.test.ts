@@ -90,9 +90,7 @@ test('the Job runs as the application does, takes patches, and has a valid name 
     .addMigration({ image: 'shop:1', before: [api], user: 'migrator' })
     .addJsonPatch(JsonPatch.add('/spec/backoffLimit', 0));
   const objects = Testing.synth(chart);
-  const { metadata, spec } = objects.find(
-    ({ kind, metadata }) => kind === 'Job' && metadata.name.includes('-migrate-'),
-  );
+  const { metadata, spec } = objects.find((each) => each.kind === 'Job' && each.metadata.name.includes('-migrate-'));
   expect(spec).toMatchObject({
     backoffLimit: 0,
     template: { spec: { securityContext: { runAsUser: 1000 }, imagePullSecrets: [{ name: 'registry' }] } },

@@ -56,9 +56,9 @@ const failed = (cronJob: string): Series => ({
   [`kube_cronjob_status_last_schedule_time{namespace="shop", cronjob="${cronJob}"}`]: 20,
 });
 
-const usage = (claim: string, free: number | string, capacity: number | string): Series => ({
-  [`kubelet_volume_stats_available_bytes{namespace="shop", persistentvolumeclaim="${claim}"}`]: free,
-  [`kubelet_volume_stats_capacity_bytes{namespace="shop", persistentvolumeclaim="${claim}"}`]: capacity,
+const usage = (name: string, free: number | string, capacity: number | string): Series => ({
+  [`kubelet_volume_stats_available_bytes{namespace="shop", persistentvolumeclaim="${name}"}`]: free,
+  [`kubelet_volume_stats_capacity_bytes{namespace="shop", persistentvolumeclaim="${name}"}`]: capacity,
 });
 
 const HEALTHY: Series = {

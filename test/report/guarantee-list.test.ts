@@ -135,6 +135,7 @@ test('the snapshot', () => {
   ✓ start     restarts after a full stop
   ✓ rollout   updates finish, except with an unreachable node or a deleted PVC
   ✓ rollout   scale-downs finish, except with an unreachable node or a deleted PVC
+  ✓ rollout   scale-ups finish, except with an unreachable node or a deleted PVC or no room for more than two new pods
   ✓ rollout   a corrected image replaces a broken one
   ✓ drain     every node can be drained
   ○ order     starts and scales down in any order: podManagementPolicy is Parallel
