@@ -17,7 +17,7 @@ export interface BucketAccess {
 /** The webhook of AKS gives an identity only to pods with this label. */
 const AZURE_IDENTITY = { 'azure.workload.identity/use': 'true' };
 
-/** @param text a script that begins with toolkit/dumps/connect.sh */
+/** @param text a script that includes toolkit/dumps/bucket-key.sh */
 export function bucketTransfer({ scope }: Servers, role: string, access: BucketAccess, text: string): Transfer {
   const spec = access.bucket._spec;
   const { caConfigMapName, secretName, serviceAccountName } = spec;

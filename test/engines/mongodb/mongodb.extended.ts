@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { synthesize, fileOf, SCRIPTS } from './manifests';
 import { InitialData } from '../../../src';
 import { authority } from '../shared/authority';
-import { backupClaim } from '../shared/synthesized';
+import { backupClaim, withScriptsInCommands } from '../shared/synthesized';
 
 let folder: string;
 beforeEach(() => {
@@ -167,7 +167,8 @@ test.each([
     {
       command: [, , script],
     },
-  ] = objects.find(({ kind }) => kind === 'Job').spec.template.spec.containers;
+  ] = withScriptsInCommands(objects).find(({ metadata }) => metadata.name.startsWith('db-restore')).spec.template.spec
+    .containers;
   const program = (name: string, text: string) =>
     writeFileSync(join(folder, name), `#!/bin/bash\n${text}\n`, { mode: 0o755 });
   program(

@@ -6,7 +6,7 @@
 # those of connect.sh and newest-backup.sh.
 
 if [ -e "${FILLED_FLAG:-}" ]; then exit 0; fi
-#include ../../toolkit/dumps/connect.sh
+#include connect.sh
 
 if [ -z "${FILE:-}" ]; then FILE=$(newest_in_store); fi
 if [ -n "$FILE" ]; then

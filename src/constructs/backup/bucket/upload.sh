@@ -6,7 +6,7 @@
 # Variables: NAME, FOLDER, POD_NAMESPACE, RETENTION_DAYS (if dumps expire), EXPECTS_FILE (if the user's engine has
 # written the dump), and those of connect.sh.
 
-#include ../../toolkit/dumps/connect.sh
+#include connect.sh
 #include expire.sh
 
 # Prints their names, the oldest first.

@@ -2,10 +2,13 @@
 # Copies the last base backup before POINT_IN_TIME from the store, and the log since, to $SCRATCH/archive.
 #
 # Variables: NAME, SCRATCH, POINT_IN_TIME (`latest`, or such as 2026-01-02T03:04:05Z), FILLED_FLAG (see
-# exit-if-restored.sh), and those of connect.sh and choose-base.sh.
+# exit-if-restored.sh), and those of store.sh, bucket-key.sh and choose-base.sh.
 
 if [ -e "${FILLED_FLAG:-}" ]; then exit 0; fi
-#include ../../../toolkit/dumps/connect.sh
+#include ../../../toolkit/dumps/store.sh
+#include ../../../toolkit/dumps/newest-in-store.sh
+#include ../../../toolkit/dumps/entries.sh
+#include ../../../toolkit/dumps/bucket-key.sh
 #include choose-base.sh
 #include ../server/first-segment.sh
 
