@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rabbitmq } from './rabbitmq/descriptor';
 import { engineOf } from './shared/descriptor';
-import { backedUp, backupClaim, synthesized } from './shared/synthesized';
+import { backedUp, backupClaim, synthesized, withScriptsInCommands } from './shared/synthesized';
 import { taskContainer } from './shared/task-container';
 
 const OBJECTS = synthesized({
@@ -36,7 +36,7 @@ beforeEach(() => {
 afterEach(() => [claim, programs].forEach((folder) => rmSync(folder, { recursive: true })));
 
 function run(role: string, variables = {}): string {
-  const { program, args, env } = taskContainer(OBJECTS, role);
+  const { program, args, env } = taskContainer(withScriptsInCommands(OBJECTS), role);
   const own = {
     FOLDER: claim,
     PATH: `${programs}:${process.env.PATH}`,

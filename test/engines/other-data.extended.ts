@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ENGINES } from '.';
 import { engineOf } from './shared/descriptor';
-import { synthesized } from './shared/synthesized';
+import { synthesized, withScriptsInCommands } from './shared/synthesized';
 import { Claim, Credentials, StatefulDatabaseProps } from '../../src';
 import { script } from '../../src/constructs/scripts/script';
 
@@ -113,6 +113,7 @@ describe.each([
       name: 'db',
       engine,
       replicas: 1,
+      mayStartEmpty: true,
       credentials: name === 'clickhouse' ? Credentials.fromSecretName('passwords') : undefined,
       ...props,
     });
@@ -125,15 +126,15 @@ describe.each([
     [[`data/${file}`, file], 0],
   ])('on an existing PVC with %j exits with %d', (files, expected) => {
     create(...files);
-    const [shell, flag, code] = serverOf(objectsWith({ claim })).command ?? [];
+    const [shell, flag, code] = serverOf(withScriptsInCommands(objectsWith({ claim }))).command ?? [];
     expect([shell, flag]).toEqual(['bash', '-c']);
     const args = [flag, code.replace(mountPath, volume), 'start', 'true'];
     const { status, stderr } = spawnSync(shell, args, { env: { PATH: process.env.PATH }, encoding: 'utf8' });
     expect([status, stderr.includes('(other-data)')]).toEqual([expected, expected === 1]);
   });
 
-  test('also searches with mayStartEmpty', () => {
-    const objects = objectsWith({ claim, claimName: 'files', mayStartEmpty: true });
+  test('also searches a PVC of another name', () => {
+    const objects = objectsWith({ claim, claimName: 'files' });
     expect(JSON.stringify(objects).includes('(other-data)')).toBe(true);
   });
 

@@ -12,27 +12,37 @@ const releasedObjects = (release: string): any[] => frozenObjects(pathOf(release
 const find = (objects: any[], kind: string, name: string): any =>
   objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
 
-/** Runs the program of the last release with the present code. Earlier ones declared the same database and logins. */
-function presentObjects(): any[] {
+/** The program of a release, after the steps of docs/how-to/update-the-library.md. */
+const updatedProgram = (release: string): string =>
+  readFileSync(pathOf(release, 'program.js.txt'), 'utf8')
+    .replace(/defaults: Defaults\.V1_[34], /, '')
+    .replace(
+      /backup: \{ schedule: Cron\.daily\(\), claim: (.*) \},/,
+      "backups: require('cdk8s-stateful').Backups.toClaim($1),",
+    )
+    .replace('guards: { ', '$&installedPolicies: true, ');
+
+/** Runs that program with the present code. */
+function presentObjects(release: string): any[] {
   const exported = { objects: [] };
   const load = (name: string): unknown => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
-  new Function('require', 'exports', readFileSync(pathOf('1.7.0', 'program.js.txt'), 'utf8'))(load, exported);
+  new Function('require', 'exports', updatedProgram(release))(load, exported);
   return exported.objects;
 }
 
-const present = presentObjects();
-
 describe.each(['1.2.0', '1.3.0', '1.4.0', '1.5.0', '1.6.0', '1.7.0'])('release %s', (release) => {
   const released = releasedObjects(release);
+  const present = presentObjects(release);
 
   test.each<[string, (objects: any[]) => unknown]>([
     [
       'the names and keys of generated Secrets',
-      (objects) => find(objects, 'ConfigMap', 'orders-accounts').data.sources,
+      (objects) => find(objects, 'ConfigMap', 'orders-accounts').data.sources.split('\n').sort(),
     ],
     [
       'the keys that the application reads',
-      (objects) => find(objects, 'Deployment', 'api').spec.template.spec.containers[0].env,
+      (objects) =>
+        find(objects, 'Deployment', 'api').spec.template.spec.containers[0].env.filter((each: any) => each.valueFrom),
     ],
     ['the marks of migrations', (objects) => find(objects, 'Job', 'orders-shop').metadata.annotations],
   ])('%s stay', (_, read) => {
@@ -50,14 +60,14 @@ describe.each(['1.5.0', '1.6.0', '1.7.0'])('release %s', (release) => {
 
   test('SQL files keep the names and checksums under which its databases have recorded them', () => {
     const indexOf = (objects: any[]): string => objects.find(({ data }) => data?.['.index']).data['.index'];
-    expect(indexOf(present)).toBe(indexOf(released));
+    expect(indexOf(presentObjects(release))).toBe(indexOf(released));
   });
 });
 
 test('the PVCs that have grown under 1.7.0 keep their names and sizes', () => {
   const claimsOf = (objects: any[]): any[] => objects.filter(({ kind }) => kind === 'PersistentVolumeClaim');
   expect(claimsOf(releasedObjects('1.7.0'))).toHaveLength(3);
-  expect(claimsOf(present)).toEqual(claimsOf(releasedObjects('1.7.0')));
+  expect(claimsOf(presentObjects('1.7.0'))).toEqual(claimsOf(releasedObjects('1.7.0')));
 });
 
 test('the statements of 1.7.0 about outages are read', () => {
@@ -68,6 +78,7 @@ test('the statements of 1.7.0 about outages are read', () => {
 
 describe('the record that 1.3.0 wrote of a database', () => {
   const { metadata, data } = JSON.parse(readFileSync(pathOf('1.3.0', 'record.json'), 'utf8'));
+  const present = presentObjects('1.3.0');
 
   test('keeps its owner, without which it would be garbage-collected', () => {
     const [{ kind, name }] = metadata.ownerReferences;

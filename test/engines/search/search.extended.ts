@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Credentials, DatabaseEngine, Engine } from '../../../src';
-import { synthesized } from '../shared/synthesized';
+import { synthesized, withScriptsInCommands } from '../shared/synthesized';
 
 const HEALTHY = '{"timed_out":false,"delayed_unassigned_shards":0,"number_of_in_flight_fetch":0}200';
 const NEVER = 20;
@@ -22,7 +22,8 @@ function probes(engine: DatabaseEngine, answers: readonly string[], others: obje
     credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName: 'certificate',
   });
-  const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
+  const [{ readinessProbe }] = withScriptsInCommands(objects).find(({ kind }) => kind === 'StatefulSet').spec.template
+    .spec.containers;
   const folder = mkdtempSync(join(tmpdir(), 'search-'));
   try {
     writeFileSync(
@@ -92,7 +93,8 @@ test('the probe gives curl the password as input, not as an argument', () => {
     credentials: Credentials.fromSecretName('passwords'),
     tlsSecretName: 'certificate',
   });
-  const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
+  const [{ readinessProbe }] = withScriptsInCommands(objects).find(({ kind }) => kind === 'StatefulSet').spec.template
+    .spec.containers;
   const folder = mkdtempSync(join(tmpdir(), 'search-'));
   writeFileSync(join(folder, 'curl'), '#!/bin/sh\necho "$*" >&2; cat >&2\n', { mode: 0o755 });
   const [program, ...args] = readinessProbe.exec.command.map((word: string) => word.replaceAll('/tmp/', `${folder}/`));

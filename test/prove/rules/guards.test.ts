@@ -6,12 +6,12 @@ import { prove, type ProveOptions } from '../../../src/prove';
 import { runCli, temporaryFolder } from '../../cli/fake';
 import { MESSAGE_EDITS, REJECTED_EDITS, edited } from '../../guards/edits';
 import { BOTH, guarded, sharedPolicies, textOf } from '../../guards/program';
-import { releasedGuards } from '../../guards/releases';
+import { ownPolicies, releasedGuards } from '../../guards/releases';
 import { changed } from '../../plan/manifests';
 import { profile, read } from '../manifests';
 
 const folder = temporaryFolder();
-const OWN = textOf(guarded('shop'));
+const OWN = textOf([...guarded('shop'), ...ownPolicies('shop')]);
 const APPLICATION = textOf(guarded('shop', { guards: { ...BOTH, installedPolicies: true } }));
 const POLICIES = textOf(sharedPolicies());
 const OUTDATED = textOf(releasedGuards('1.6.0', 'shared'));
@@ -177,8 +177,9 @@ describe('in a repository', () => {
     return { exitCode, out: (out + error).replace(/\s+/g, ' ') };
   }
 
-  test.each([{ order: true }, { deletionProtection: true }])('names that collide are reported for %j', (guards) => {
-    const own = textOf(guarded(undefined, { guards }));
+  test.each(['order-guard', 'deletion-protection'])('names that collide are reported for %s', (guard) => {
+    const policies = ownPolicies().filter(({ metadata }) => metadata.name.includes(guard));
+    const own = textOf([...guarded(undefined), ...policies]);
     expect(proved({ first: own, second: own }).out).toContain('names that collide');
   });
 
