@@ -8,7 +8,7 @@ function errorsOf(replicas: number): string {
     const { Engine, StatefulDatabase } = require('./src');
     const chart = Testing.chart();
     const props = { engine: Engine.postgresql({ version: '17' }), storage: Size.gibibytes(1) };
-    new StatefulDatabase(chart, 'first', { ...props, metrics: 'false' });
+    new StatefulDatabase(chart, 'first', { ...props, replicas: 1, metrics: 'false' });
     new StatefulDatabase(chart, 'second', { ...props, replicas: ${replicas} });`;
   const env = { PATH: process.env.PATH, TS_NODE_PROJECT: 'test/tsconfig.json' };
   const args = ['-r', 'ts-node/register/transpile-only', '-e', program];

@@ -177,9 +177,12 @@ describe('in a repository', () => {
     return { exitCode, out: (out + error).replace(/\s+/g, ' ') };
   }
 
-  test.each(['order-guard', 'deletion-protection'])('names that collide are reported for %s', (guard) => {
+  test.each([
+    ['order-guard', { order: true }],
+    ['deletion-protection', { deletionProtection: true }],
+  ])('names that collide are reported for %s', (guard, guards) => {
     const policies = ownPolicies().filter(({ metadata }) => metadata.name.includes(guard));
-    const own = textOf([...guarded(undefined), ...policies]);
+    const own = textOf([...guarded(undefined, { guards: { ...guards, installedPolicies: true } }), ...policies]);
     expect(proved({ first: own, second: own }).out).toContain('names that collide');
   });
 

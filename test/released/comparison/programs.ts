@@ -32,6 +32,8 @@ function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen,
         storage: cdk8s.Size.gibibytes(10),
         ...(!isOpen && secretsOf(descriptor, 'passwords', Credentials)),
         metrics: level >= 1,
+        metricsClients:
+          level >= 1 ? [kplus.Namespaces.select(chart, 'prometheus', { names: ['monitoring'] })] : undefined,
         backups: level >= 2 && hasBackups ? Backups.toClaim(claim) : undefined,
         clients: level >= 1 ? [kplus.Pods.select(chart, 'reports', { labels: { app: 'reports' } })] : undefined,
         initialData: level >= 3 && hasBackups ? InitialData.fromBackupsInClaim(claim, { file }) : undefined,

@@ -1,7 +1,7 @@
 # Gives the remote `store` of rclone its key and its CA. Needs store.sh and entries.sh.
 #
 # Variables: if the user has named them, KEY_FOLDER and CA_FOLDER.
-# Also uses the variables RCLONE_CONFIG_STORE_ENDPOINT and STORE.
+# Also uses the variables RCLONE_CONFIG_STORE_ENDPOINT and STORE, and the functions print_entry and read_authority.
 # Without the slash, rclone asks whether the path is a file, which a key that only writes may not do.
 store=$store/
 
