@@ -17,15 +17,20 @@ const COMMITS = {
 };
 const ROOT = join(__dirname, '../..');
 
-export const VERSIONS = Object.keys(COMMITS) as (keyof typeof COMMITS)[];
+export type Release = keyof typeof COMMITS;
+
+export const VERSIONS = Object.keys(COMMITS) as Release[];
 export const LAST_RELEASE = VERSIONS.at(-1)!;
 
 /** One line for each name that a release published. */
-export function releasedSurface(release: keyof typeof COMMITS): string {
+export function releasedSurface(release: Release): string {
   return execFileSync('git', ['show', `${COMMITS[release]}:test/package/surface.txt`], { cwd: ROOT, encoding: 'utf8' });
 }
 
-export const releasedLibrary = (release: keyof typeof COMMITS): typeof present => libraryAt(COMMITS[release]);
+const libraries: { [release in Release]?: typeof present } = {};
+
+export const releasedLibrary = (release: Release): typeof present =>
+  (libraries[release] ??= libraryAt(COMMITS[release]));
 
 /** The constructs of a commit, from the history of this repository. A shallow clone lacks them. */
 export function libraryAt(commit: string): typeof present {

@@ -27,9 +27,11 @@ test.each(ENGINES)('$name has a profile, facts about its image, and stored proof
 test.each(ENGINES.filter(({ name }) => name !== 'clickhouse'))(
   '$name has the files to run on nodes',
   ({ name, applications }) => {
-    const own = ['images.ts', 'target.ts', 'engine.suite.ts', 'disasters.suite.ts', `../../updates/${name}.suite.ts`];
+    const own = ['images.ts', 'target.ts', 'engine.suite.ts', 'disasters.suite.ts'];
     expect(own.filter((file) => !existsSync(join(__dirname, name, file)))).toEqual([]);
     const lists = ['engines/targets.ts', 'engines/shared/servers.ts', 'fixture/client/store.go'];
+    const volumes = read('test/updates/alpha-engines.suite.ts') + read('test/updates/beta-engines.suite.ts');
+    expect(volumes).toContain(`/${name}/target`);
     if (applications) lists.push('fixture/client/connection.go');
     expect(lists.filter((file) => !read(`test/${file}`).includes(name))).toEqual([]);
   },

@@ -13,7 +13,6 @@ export const KAFKA: Target = {
   memory: 512,
   durable: { configuration: { 'log.flush.interval.messages': '1' } },
   port: 9092,
-  beforeRevert: {},
   secretKeys: ['password'],
   isQueue: true,
   afterLostMajority: reconnect,

@@ -10,7 +10,6 @@ export const MARIADB: Target = {
   earlierVersions: ['10.11'],
   imageOf: mariadbImage,
   memory: 512,
-  beforeRevert: { configuration: { wsrep_allowlist: '' } },
   secretKeys: ['password'],
   linearizable: 'swaps',
   afterUpgrade: async (database) => {

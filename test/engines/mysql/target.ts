@@ -9,7 +9,6 @@ export const MYSQL: Target = {
   imageOf: mysqlImage,
   memory: 1024,
   serverPort: 3307,
-  beforeRevert: {},
   secretKeys: ['password', 'replication-password'],
   linearizable: 'swaps',
 };

@@ -8,7 +8,6 @@ export const NATS: Target = {
   earlierVersions: ['2.11.0'],
   imageOf: natsImage,
   memory: 512,
-  beforeRevert: {},
   secretKeys: ['password', 'system-password'],
   mayHangAfterFullVolumes: true,
   linearizable: 'swaps',

@@ -11,7 +11,6 @@ export const RABBITMQ: Target = {
   imageOf: rabbitmqImage,
   memory: 1024,
   administrator: 'admin',
-  beforeRevert: {},
   secretKeys: ['password', 'erlang-cookie'],
   mayHangAfterFullVolumes: true,
   isQueue: true,

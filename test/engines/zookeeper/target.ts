@@ -10,7 +10,6 @@ export const ZOOKEEPER: Target = {
   memory: 512,
   port: 2181,
   tlsPort: 2281,
-  beforeRevert: {},
   secretKeys: [],
   asksNoClient: true,
   linearizable: 'swaps',

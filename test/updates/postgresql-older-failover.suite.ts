@@ -1,4 +1,0 @@
-import { testOlderFailover } from './update';
-import { POSTGRESQL } from '../engines/postgresql/target';
-
-testOlderFailover(POSTGRESQL);

@@ -1,4 +1,0 @@
-import { testOlderReleases } from './update';
-import { POSTGRESQL } from '../engines/postgresql/target';
-
-testOlderReleases(POSTGRESQL);
