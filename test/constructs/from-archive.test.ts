@@ -1,19 +1,13 @@
 /** Goal: `InitialData.fromArchive` reads one archive of PostgreSQL. test/updates/backups.suite.ts runs its Job. */
 import { Yaml } from 'cdk8s';
-import { Bucket, Defaults, Engine, type FromArchiveOptions, InitialData } from '../../src';
+import { Bucket, Engine, type FromArchiveOptions, InitialData } from '../../src';
 import { backupClaim, synthesized } from '../engines/shared/synthesized';
 import { planOf } from '../plan/manifests';
 
-const [bucket, claim] = [Bucket.s3('backups'), backupClaim()];
+const [bucket, claim] = [Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store' }), backupClaim()];
 
 const restoring = (options: FromArchiveOptions, engine = Engine.postgresql({ version: '17' })): any[] =>
-  synthesized({
-    defaults: Defaults.V1_7,
-    name: 'db',
-    engine,
-    replicas: 3,
-    initialData: InitialData.fromArchive(options),
-  });
+  synthesized({ name: 'db', engine, replicas: 3, initialData: InitialData.fromArchive(options) });
 
 test.each<[FromArchiveOptions, string]>([
   [{}, 'no bucket and no claim'],

@@ -1,7 +1,6 @@
 /** The production example of the manual on real nodes, with an application that has only what `connect` gives it. */
 import { Store, withTestStore } from '../continuous/store';
 import { snippet } from '../docs/manual';
-import { changed } from '../docs/page';
 import { synthesized } from '../docs/program';
 import { awaitJob } from '../drill/jobs';
 import { patroniRoles } from '../engines/postgresql/replication';
@@ -11,9 +10,6 @@ import { Fixture } from '../fixture/fixture';
 
 /** Without `maxStorage`, because the default class of the nodes cannot expand. test/growth has that property. */
 export const EXAMPLE = withTestStore(snippet('how-to/run-a-database', 'const bucket')).replace(/ *maxStorage:.*\n/, '');
-/** The same with the deprecated `backup`. */
-export const EARLIER_EXAMPLE = snippet('how-to/earlier-backups', 'const backups');
-export const WITH_ARCHIVE = changed(EARLIER_EXAMPLE, snippet('how-to/earlier-backups', 'add-archive'));
 
 /** The example has deletion protection, so a test that stages the loss of volumes begins with this command. */
 export const RELEASE_PVCS = 'kubectl annotate pvc --all cdk8s-stateful/may-be-deleted=true';

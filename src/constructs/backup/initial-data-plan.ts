@@ -1,6 +1,6 @@
 /** The Job of the property `initialData`. */
 import { Construct } from 'constructs';
-import { isBuiltIn } from '../toolkit/base/built-in-engine';
+import { asBuiltIn, isBuiltIn } from '../toolkit/base/built-in-engine';
 import { ImportSpec, isContinuousSource, isImport, RestoreJob, RestoreSpec } from './backup-model';
 import { bucketTransfer } from './bucket-transfer';
 import { checkInitialData } from './check-initial-data';
@@ -78,7 +78,7 @@ function planReplay(servers: Servers, spec: RestoreSpec): TaskPlan {
   const { engine, request, scope, workload } = servers;
   const { bucket, claim, scratchClaim, time = 'latest' } = spec;
   const support =
-    engine._archiveSupport(workload, request) ??
+    asBuiltIn(engine)?.archiveSupport?.(workload, request) ??
     refuse(
       scope,
       `the engine ${engine.applicationName} has InitialData.fromArchive`,

@@ -21,7 +21,12 @@ const pathOf = ([history]: Base, day: number): string => `db-archive/${history}/
 /** Recovers to noon of a day or to the end, with one base backup at each midnight. */
 function download(bases: Base[], day?: number, namespace?: string): string {
   const time = day === undefined ? undefined : `2020-01-0${day}T12:00:00.5Z`;
-  const initialData = InitialData.fromArchive({ bucket: Bucket.s3('bucket'), name: 'db', namespace, time });
+  const initialData = InitialData.fromArchive({
+    bucket: Bucket.s3({ name: 'bucket', region: 'eu-central-1', secretName: 'store' }),
+    name: 'db',
+    namespace,
+    time,
+  });
   const engine = Engine.postgresql({ version: '17' });
   const objects = synthesized({ name: 'restored', engine, replicas: 1, initialData });
   const { program, args, env } = taskContainer(objects, 'restore', 'download');
