@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Bench } from './bench';
 import { Trial, detailsOf, kindsOf, typed } from './trial';
+import { DEFAULTS_ANNOTATION, ENGINE_ANNOTATION, PRESENT_DEFAULTS } from '../../src/manifest/annotations';
 import { casesIn } from '../answer';
 import { SET as LARGE_SET, changed, planOf } from '../plan/manifests';
 
@@ -266,6 +267,38 @@ spec: { accessModes: [ReadWriteOnce], storageClassName: "", volumeName: NAMESPAC
     const [command] = /kubectl [^;]*/.exec(trial.plan.objects[0].instead![0])!;
     await trial.type(`${command} -f -`, trial.written);
     expect(await trial.get('configmap large', '{.data.a}')).toHaveLength(300_000);
+  });
+});
+
+describe('a database with earlier defaults', () => {
+  const withDefaults = (set: string, version: string): string =>
+    changed(
+      set,
+      '{ name: db }',
+      `{ name: db, annotations: { ${ENGINE_ANNOTATION}: other, ${DEFAULTS_ANNOTATION}: '${version}' } }`,
+    );
+
+  test.concurrent.each([
+    ['Retain', 'Retain'],
+    ['Retain', 'Delete'],
+    ['Delete', 'Retain'],
+    ['Delete', 'Delete'],
+  ])('all pods stop, and all PVCs stay: whenDeleted %s, whenScaled %s', async (whenDeleted, whenScaled) => {
+    const policy = JSON.stringify({ whenDeleted, whenScaled });
+    const set = withSpec(SET, `persistentVolumeClaimRetentionPolicy: ${policy}`);
+    const name = `defaults-${whenDeleted}-${whenScaled}`.toLowerCase();
+    const trial = await trialOf(name, withDefaults(set, '1.4'), withDefaults(newImage(set), PRESENT_DEFAULTS));
+    // The PVC of an earlier scale-down.
+    for (const replicas of whenScaled === 'Retain' ? [4, 3] : []) {
+      await trial.type(`kubectl scale statefulset db --replicas=${replicas} -n ${name}`);
+      await trial.settled();
+    }
+    const volumes = await trial.bench.volumes(name);
+    expect(await trial.follow()).toEqual([
+      ...FROM_TOP.map((pod) => `deleted Pod ${pod}`),
+      ...FROM_TOP.toReversed().map((pod) => `created Pod ${pod}`),
+    ]);
+    expect(await trial.bench.volumes(name)).toEqual(volumes);
   });
 });
 

@@ -84,7 +84,6 @@ export function translateDatabase(
     ...placement(spec, pod, primary.name),
     ...asDatabase.props,
     ...clientProps(servers, primary, asDatabase.props?.metrics !== undefined),
-    defaults: name('Defaults.V1_7'),
   };
   const target = call('ApiObject.of', name('database'));
   const code = create('StatefulDatabase', CHART, primary.name, props);

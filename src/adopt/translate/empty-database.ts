@@ -79,7 +79,7 @@ export function emptyDatabase(
   return [
     {
       constant: rest.length > 0 ? 'database' : undefined,
-      code: create('StatefulDatabase', CHART, id, { ...props, defaults: name('Defaults.V1_7') }),
+      code: create('StatefulDatabase', CHART, id, props),
     },
     ...rest,
   ];

@@ -1,5 +1,6 @@
 /** Steps for a change of the immutable fields of a StatefulSet: a new set adopts the pods of the old one. */
 import { allowsGrowth } from '../apply/bound-claims';
+import { stopAndDelete } from './cold-start';
 import { aroundMerge, orphanPods, recipes, replaceInTurn, restart, stopAll } from './steps';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
@@ -10,6 +11,7 @@ import { selectorKeys } from '../../manifest/selector';
 import { podLabels } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
 import { type KeptTemplate, templateChanges, type TemplateChanges } from '../changes/claim-templates';
+import { defaultsChange } from '../changes/earlier-defaults';
 import { failoverChange } from '../changes/failover';
 import type { Detail } from '../report';
 import { claimsStay, detail, listed, podNames } from '../rules/details';
@@ -37,7 +39,11 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
   }
   const failover = failoverChange(before, after);
   if (failover === 'removed') return [];
-  const stops = failover === 'added';
+  const hasOtherDefaults = defaultsChange(before, after) !== undefined;
+  const stops = hasOtherDefaults || failover === 'added';
+  const deletion = hasOtherDefaults
+    ? stopAndDelete(before)
+    : [orphanPods(before), ...(stops ? stopAll(before) : relabel(before, after))];
   const growing = changes.larger.filter((template) => canGrow(later, template));
   const waiting = growing.filter((template) => growsOnlyAfterMerge(later, template));
   const afterMerge = waiting.flatMap((template) => grow(before, template));
@@ -57,8 +63,8 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
         namespace: before.namespace,
         resource: `statefulset ${name}`,
         before: atOnce,
-        deletion: [orphanPods(before), ...(stops ? stopAll(before) : relabel(before, after))],
-        note: appliers.before === undefined ? '. Never force the sync: that deletes the pods' : '',
+        deletion,
+        note: appliers.before === undefined && !hasOtherDefaults ? '. Never force the sync: that deletes the pods' : '',
         after: [...afterMerge, ...(stops ? [] : replacePods(later, changes))],
       }),
     ),

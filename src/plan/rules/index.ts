@@ -125,6 +125,7 @@ const RULES: readonly Rule[] = [
   objectRule(refusedDeletion),
 
   // Servers.
+  defaults,
   dataPlace,
   engineUpgrade,
   engineSettings,
@@ -194,7 +195,6 @@ const RULES: readonly Rule[] = [
   continuousBackups,
   dumps,
   initialData,
-  defaults,
   metrics,
   accountsDeployment,
   harmfulParameters,
@@ -271,6 +271,7 @@ const REPLACES: { readonly [Id in Consequence['rule']]?: readonly Consequence['r
   // It also names the pods and claims of a scale-down.
   quorum: ['scaling', 'members'],
   // All pods stop together, so none has to be restarted.
+  defaults: ['failover', 'rollout', 'configuration'],
   failover: ['rollout', 'configuration'],
   certificates: ['rollout', 'configuration'],
   recreated: ['configuration'],

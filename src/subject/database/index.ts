@@ -42,7 +42,7 @@ export interface DatabaseFacts {
   readonly joiningSteps: readonly string[];
   /** Whether a rollout can switch certificates: `removal` only off, `true` also on, `streaming` without lag. */
   readonly rollingCertificates?: string;
-  /** The version of the defaults. Absent for the defaults of 1.2 and earlier. */
+  /** `PRESENT_DEFAULTS`, or the earlier defaults that the program chose. Absent for the defaults of 1.2 and earlier. */
   readonly defaults?: string;
 }
 

@@ -1,6 +1,5 @@
 /** A StatefulDatabase gets a PVC in which another workload has its data, perhaps in another layout. */
-import { READINESS_ANNOTATION } from '../../../manifest/annotations';
-import { annotationOf } from '../../../manifest/metadata';
+import { wasDatabase } from '../../changes/released-databases';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
@@ -24,13 +23,6 @@ const isSameVolume = (a: Mount, b: Mount): boolean =>
   a.data === b.data || (a.claim ?? a.prefix) === (b.claim ?? b.prefix) || isFromTemplate(a, b) || isFromTemplate(b, a);
 
 const serverOf = ({ manifest }: Subject) => podSpec(manifest.raw).containers.at(0);
-
-/** Releases before 1.2.0 did not name their engine in an annotation. */
-function wasDatabase(before: Subject, after: Subject): boolean {
-  if (isDatabase(before)) return true;
-  const isOurs = annotationOf(before.manifest.raw, READINESS_ANNOTATION) !== undefined;
-  return isOurs && serverOf(before)?.name === serverOf(after)?.name;
-}
 
 /** Databases may share their other PVCs, such as a WAL archive. `Claim.existing` is the first PVC of the server. */
 function serverMounts(set: Subject, storage: StorageObjects): Mount[] {

@@ -1,16 +1,13 @@
 /** A database that gets automatic failover, or gives it up. */
 import { ruleFor } from '../rule';
 import { failoverChange } from '../../changes/failover';
-import { databaseFacts } from '../../changes/own-database';
 import { aroundMerge, orphanPods, recipes, stopAll } from '../../recipes/steps';
-import { detail, detailIf } from '../details';
+import { detail } from '../details';
 
 export const failover = ruleFor(['updated'], (edit) => {
   const { name, before, after, isRemade, surroundings } = edit;
   const change = failoverChange(before, after);
   if (change === undefined) return undefined;
-  const facts = databaseFacts(edit);
-  const isByDefaults = facts.before.defaults !== facts.after.defaults;
   if (change === 'removed') {
     return {
       rule: 'failover',
@@ -22,7 +19,6 @@ export const failover = ruleFor(['updated'], (edit) => {
           'without Patroni, the servers keep its last settings,' +
             ' and any of them may be the primary: writers may find none',
         ),
-        ...detailIf(isByDefaults, 'keep', 'before Defaults.V1_4, write failover: {} in the options of the engine'),
         detail('instead', 'restore a backup into a new database without failover'),
       ],
     };
@@ -41,7 +37,6 @@ export const failover = ruleFor(['updated'], (edit) => {
         'stops',
         'all servers have to stop before Patroni starts: beside the old primary, it would make a second one',
       ),
-      ...detailIf(isByDefaults, 'keep', 'Defaults.V1_4 brings failover: for a fixed primary, stay on Defaults.V1_3'),
       // A refusal has these steps among its own.
       ...(isRemade ? [] : recipes('instead', steps)),
     ],

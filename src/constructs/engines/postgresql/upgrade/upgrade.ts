@@ -98,7 +98,7 @@ function refuseStandalone(workload: StatefulWorkload): never {
     workload,
     'PostgreSQL has upgradeFrom and standalone',
     'such a server has no code for an upgrade',
-    'Remove standalone in a merge of its own, and follow the steps of plan. After the upgrade, write standalone in place of upgradeFrom',
+    'Leave standalone out in a merge of its own, and follow the steps of plan. Or restore a backup to a new database with the new version',
   );
 }
 
