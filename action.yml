@@ -36,6 +36,8 @@ outputs:
 runs:
   using: composite
   steps:
+  - uses: actions/setup-node@v5
+    with: {node-version: 26, package-manager-cache: false}
   - id: run
     shell: bash
     run: node "$GITHUB_ACTION_PATH/integrations/github.mjs"

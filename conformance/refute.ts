@@ -9,7 +9,6 @@ import { countsOf } from './refuter/coverage';
 import { programsOf } from './refuter/programs';
 import { traitsOf } from './refuter/traits';
 import { Case, FALSE_TICK, Result, Setting, tryAll } from './refuter/trial';
-import { groupedBy } from '../src/manifest/grouped';
 
 const USUAL_SEED = 1;
 const USUAL_CASES = 40;
@@ -87,7 +86,7 @@ function printTotals(results: readonly Result[]): string[] {
   const kinds = [...countsOf(played), ['a stated guarantee during a change', inChanges] as const];
   for (const [kind, count] of kinds) console.log(`${`${count}`.padStart(6)} ${kind}`);
   const outcomes = results.flatMap(({ found }) => found.replays.map(({ outcome }) => outcome));
-  const counts = [...groupedBy(outcomes, (outcome) => outcome)].map(([outcome, all]) => `${all.length} ${outcome}`);
+  const counts = [...Map.groupBy(outcomes, (outcome) => outcome)].map(([outcome, all]) => `${all.length} ${outcome}`);
   console.log(`${results.length} cases with ${played.length} played ticks. Replays: ${counts.join(', ') || 'none'}.`);
   return kinds.flatMap(([kind, count]) => (count === 0 ? kind : []));
 }

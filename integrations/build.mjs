@@ -2,7 +2,7 @@
 //
 //   node integrations/build.mjs FOLDER      writes FOLDER/lib/cli/index.js, and FOLDER/lib/prepare.js for job.mjs
 //
-// It installs only the bundler and the two dependencies, in the versions of package-lock.json, and runs no script of them.
+// It installs only the bundler and the bundled dependencies, in the versions of package-lock.json, and runs no script of them.
 import { execFileSync, execSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -31,7 +31,7 @@ function locked(names, packages) {
 const folder = resolve(process.argv[2]);
 const { name, version } = read('package.json');
 const { packages } = read('package-lock.json');
-const names = ['esbuild', 'commander', 'js-yaml', 're2js'];
+const names = ['esbuild', 'commander', 'fastest-levenshtein', 'js-yaml', 're2js', 'socks'];
 const dependencies = Object.fromEntries(names.map((each) => [each, packages[`node_modules/${each}`].version]));
 const manifest = { name, version, dependencies };
 

@@ -37,6 +37,16 @@ const loadAtOnce = {
     }),
 };
 
+/** The thread of the relay loads this library from a file: src/input/fetch/relay/index.ts. */
+const socksAsFile = {
+  name: 'socks as a file',
+  setup: (build) =>
+    build.onLoad({ filter: /[\\/]relay[\\/]index\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace("require.resolve('socks')", '`${__dirname}/socks.js`'),
+      loader: 'ts',
+    })),
+};
+
 /** Jest runs code in a `vm` context, where each read of a global is a call into C++. A constant is read in no time. */
 const BOUND_GLOBALS =
   'const { Array, Infinity, Int32Array, JSON, Map, Math, Number, Object, Set, String, Uint8Array } = globalThis;';
@@ -48,11 +58,10 @@ const OPTIONS = {
   outbase: 'src',
   bundle: true,
   platform: 'node',
-  // The action and the hook run on the Node that a runner already has, which can be older than the package requires.
-  target: 'node20',
+  target: 'node26',
   external: ['cdk8s'],
   define: { CODE_DIGEST: JSON.stringify(DIGEST), MODEL_DIGEST: JSON.stringify(modelDigest()) },
-  plugins: [loadAtOnce],
+  plugins: [loadAtOnce, socksAsFile],
   legalComments: 'none',
   metafile: true,
   write: false,
@@ -86,6 +95,7 @@ async function bundles() {
       chunkNames: 'prover',
     }),
     esbuild.build({ ...OPTIONS, entryPoints: ['src/cli/index.ts'], format: 'cjs' }),
+    esbuild.build({ ...OPTIONS, entryPoints: [{ in: 'socks', out: 'cli/socks' }], format: 'cjs' }),
     // For adopt: src/cli/constructs.ts.
     esbuild.build({ ...OPTIONS, entryPoints: ['src/constructs/kplus.ts'], format: 'cjs', packages: 'external' }),
     esbuild.build({
@@ -119,8 +129,13 @@ function notices(inputs) {
   const packages = new Set(inputs.flatMap((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? []));
   return [...packages]
     .sort()
-    .map((name) => `/*! ${name}\n${readFileSync(join(ROOT, 'node_modules', name, 'LICENSE'), 'utf8').trim()}\n*/\n`)
+    .map((name) => `/*! ${name}\n${licenceOf(join(ROOT, 'node_modules', name))}\n*/\n`)
     .join('');
+}
+
+function licenceOf(folder) {
+  const file = readdirSync(folder).find((name) => name.startsWith('LICENSE'));
+  return readFileSync(join(folder, file), 'utf8').trim();
 }
 
 /** Removes the modules and types that no entry point of the package loads: the bundles have their code. */
@@ -146,6 +161,7 @@ function removeUnused(folder) {
     'library/index',
     'cli/index',
     'cli/command-line',
+    'cli/socks',
     'constructs/kplus',
   ])
     visit(join(lib, `${entry}.js`));

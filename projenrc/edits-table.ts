@@ -1,7 +1,6 @@
 /** The table of docs/reference/edits.md. It shows the expected answers, and never asks `plan`. */
 import { type Cells, code, markdownTable } from './markdown-table';
 import type { Measurements } from './results/measurements';
-import { groupedBy } from '../src/manifest/grouped';
 import { COLUMNS, type Expectation, EXPECTATIONS, findExpectation } from '../test/edits/expected';
 
 import { rowNames } from '../test/edits/rows';
@@ -37,7 +36,7 @@ export function editsTable(measurements: Measurements): string {
     ({ isDeprecated, answers }) => !isDeprecated && answers.some((each) => each !== '-'),
   );
   for (const expectation of shown) {
-    const groups = groupedBy(expectation.names, (name) => answerCells(expectation, name, measurements).join(' | '));
+    const groups = Map.groupBy(expectation.names, (name) => answerCells(expectation, name, measurements).join(' | '));
     for (const [cells, names] of groups) {
       rows.push([inCode(names), cells, expectation.reason]);
     }

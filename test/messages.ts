@@ -118,7 +118,6 @@ export const VALUES_ENCRYPTED = from('they are encrypted', 'units/left-out.ts');
 export const ADDRESS_IS_NEW = from('the old version does not name', 'fetch/index.ts');
 export const INVALID_TAG = from('is not a tag or a digest', 'pull-chart.ts');
 export const HOST_SILENT = from('does not answer', 'fetch/failure.ts');
-export const PROXY_REFUSES_LOGIN = from('the SOCKS proxy refuses its login', 'socks.ts');
 
 // plan
 export const DELETED_WITH_DATA = from('is deleted with its data', 'lost-claims.ts', 'lifecycle/contents.ts');

@@ -75,7 +75,7 @@ test('every bundled package has a licence that allows redistribution', () => {
       const own = JSON.parse(read(`node_modules/${name}/package.json`));
       return [[name, own.license], ...licences(Object.keys(own.dependencies ?? {}))];
     });
-  const found = licences(['commander', 'js-yaml', 're2js']);
+  const found = licences(['commander', 'fastest-levenshtein', 'js-yaml', 're2js', 'socks']);
   expect(found.length).toBeGreaterThan(1);
   expect(found.filter(([, licence]) => !ALLOWED.includes(licence))).toEqual([]);
 });

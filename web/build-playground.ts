@@ -11,7 +11,7 @@ export function buildPlayground(folder: string): void {
   mkdirSync(folder, { recursive: true });
   buildSync({
     ...BUNDLED,
-    banner: notices('preact', 'js-yaml', 're2js'),
+    banner: notices('preact', 'fastest-levenshtein', 'js-yaml', 're2js'),
     entryPoints: {
       index: join(SOURCES, 'index.tsx'),
       worker: join(SOURCES, 'worker.ts'),

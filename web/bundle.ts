@@ -1,5 +1,5 @@
 import { createHash } from 'crypto';
-import { readFileSync } from 'fs';
+import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { buildSync } from 'esbuild';
 
@@ -7,7 +7,9 @@ import { buildSync } from 'esbuild';
 export const notices = (...names: string[]): { readonly js: string } => ({
   js: names
     .map((name) => {
-      const licence = readFileSync(join(__dirname, '..', 'node_modules', name, 'LICENSE'), 'utf8');
+      const folder = join(__dirname, '..', 'node_modules', name);
+      const file = readdirSync(folder).find((each) => each.startsWith('LICENSE'))!;
+      const licence = readFileSync(join(folder, file), 'utf8');
       return `/*! ${name}\n${licence.trim()}\n*/`;
     })
     .join('\n'),

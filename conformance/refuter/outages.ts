@@ -3,7 +3,6 @@ import { hasNode, Stage } from './stage';
 import { LEAST_READY } from './traits';
 import { Check, Witness } from './witness';
 import type { Placement } from '../../src/manifest/diagnostic';
-import { groupedBy } from '../../src/manifest/grouped';
 import { isReady } from '../../test/cluster-bench/bench';
 
 type Place = 'node' | 'zone';
@@ -49,7 +48,7 @@ export async function lose(
 /** Loses the node with the most pods, and then the zone with the most pods. Returns whether the StatefulSet recovers. */
 export async function loseEachKind(stage: Stage, witness: Witness, when: string, exception?: string): Promise<boolean> {
   for (const place of ['node', 'zone'] as const) {
-    const groups = [...groupedBy(stage.pods, ({ spec }) => placeOf(stage, place, spec.nodeName))];
+    const groups = [...Map.groupBy(stage.pods, ({ spec }) => placeOf(stage, place, spec.nodeName))];
     const [[name]] = groups.sort(([, a], [, b]) => b.length - a.length);
     if (!(await lose(stage, witness, { place, name, when, exception }))) return false;
   }

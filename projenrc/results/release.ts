@@ -1,7 +1,6 @@
 /** The results of the latest release that has any. The labels of the engines and the status page follow from them. */
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { groupedBy } from '../../src/manifest/grouped';
 import { SUITES } from '../suites/gate';
 import { nameOf, type Step, stepsOf } from '../suites/part';
 import { POOL } from '../suites/pool';
@@ -51,7 +50,7 @@ function writesIn(runs: readonly Run[]): Writes[] {
     .filter(
       ({ table, lost, recoveryPoint }) => table !== 'anomalies' && recoveryPoint === undefined && lost !== undefined,
     );
-  return [...groupedBy(judged, ({ server }) => server)].map(([server, own]) => ({
+  return [...Map.groupBy(judged, ({ server }) => server)].map(([server, own]) => ({
     server,
     events: own.length,
     acknowledged: sumOf(own, ({ answered }) => answered),

@@ -2,7 +2,6 @@
 import { DOWNTIMES, type Measurements, OUTAGE_EVENTS, type QuotedEvent } from './measurements';
 import { type Release, sumOf } from './release';
 import { inProse } from '../../src/base/format';
-import { groupedBy } from '../../src/manifest/grouped';
 import { ENGINES } from '../../test/engines';
 import { isServerOf } from '../../test/engines/shared/descriptor';
 import { type Cells, markdownTable } from '../markdown-table';
@@ -10,7 +9,7 @@ import { SUITES } from '../suites/gate';
 import { NEVER, type Turn } from '../suites/pool';
 
 export const byServer = <Row extends { readonly server: string }>(rows: readonly Row[]): [string, readonly Row[]][] =>
-  [...groupedBy(rows, ({ server }) => server)].sort(([a], [b]) => a.localeCompare(b, 'en'));
+  [...Map.groupBy(rows, ({ server }) => server)].sort(([a], [b]) => a.localeCompare(b, 'en'));
 
 /** A table whose rows begin with a server, and the engines that it lacks. */
 function serversTable(head: Cells, rows: readonly Cells[]): string {
@@ -61,7 +60,7 @@ export function downtimeTable({ events }: Measurements): string {
   const shown = events.filter(({ table, event }) => table === 'engine' && names.includes(event));
   const rows = byServer(shown).map(([server, own]) => [
     server,
-    inProse([...groupedBy(own, ({ version }) => version).keys()]),
+    inProse([...Map.groupBy(own, ({ version }) => version).keys()]),
     ...names.map((name) => downtimeCell(own.find(({ event }) => event === name))),
   ]);
   return serversTable(['release', ...Object.keys(DOWNTIMES)], rows);

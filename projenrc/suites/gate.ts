@@ -21,7 +21,7 @@ const onNodes = (name: string, files: readonly string[], settings: Partial<Part>
 const PACKAGE: Suite = {
   name: 'package',
   checks:
-    "the packed package on each Node and in Python, Java and Go; the README's project with npm and pnpm, in the jobs of GitHub and GitLab; the tutorial; the commands of the pages; HTML, SARIF and JUnit in programs that read them; programs of each release with patches, placeholders, two stages and Kustomize",
+    "the packed package on Node and in Python, Java and Go; the README's project with npm and pnpm, in the jobs of GitHub and GitLab; the tutorial; the commands of the pages; HTML, SARIF and JUnit in programs that read them; programs of each release with patches, placeholders, two stages and Kustomize",
   minutes: 48,
   parts: [
     {

@@ -8,7 +8,6 @@ import type { Gates } from '../kubernetes/gates';
 import type { Diagnostic, Location } from '../manifest/diagnostic';
 import { setFieldSteps, fieldSteps } from '../manifest/field-path';
 import { invalid, refused, unvalidated, warned } from '../manifest/findings';
-import { groupedBy } from '../manifest/grouped';
 import type { JsonObject } from '../manifest/json';
 import type { ManifestObject, Manifests, WrittenManifests, WrittenObject } from '../manifest/objects';
 import type { Fields } from './values';
@@ -83,7 +82,7 @@ function answerTo(written: WrittenObject, { version, gates }: ApiServer): Answer
     kind === 'StatefulSet' ? setFieldSteps(field, claimTemplatesOf(raw)) : fieldSteps(field);
   const warnings = verdict.warnings.map(({ field, message }) => warned(message, at(...pathTo(field))));
   // A selector and the labels that it selects often have the same value.
-  for (const [value, [{ field }]] of groupedBy(verdict.unvalidated ?? [], (wrong) => String(wrong.value))) {
+  for (const [value, [{ field }]] of Map.groupBy(verdict.unvalidated ?? [], (wrong) => String(wrong.value))) {
     warnings.push(unvalidated(`${kind} ${written.name}`, value, at(...pathTo(field))));
   }
   return {

@@ -1,8 +1,7 @@
 import { createHash, randomUUID } from 'crypto';
-import { readFileSync, readdirSync, renameSync, writeFileSync } from 'fs';
+import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'fs';
 import { dirname, extname, join } from 'path';
 import { remove } from './keep-within';
-import { makeFolder } from './make-folder';
 
 // Cache files: each holds a text after its digest. An unreadable entry counts as absent, and a failed write is ignored.
 
@@ -26,7 +25,7 @@ export function readEntry(file: string): string | undefined {
 export function writeEntry(file: string, text: string): void {
   const temporary = `${file}.${randomUUID()}.tmp`;
   try {
-    makeFolder(dirname(file));
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeFileSync(temporary, `${sha256(text)}\n${text}`, { flag: 'wx', mode: 0o600 });
     renameSync(temporary, file);
   } catch {

@@ -1,7 +1,6 @@
-import { accessSync, constants, readFileSync, readdirSync, writeFileSync } from 'fs';
+import { accessSync, constants, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'fs';
 import { homedir } from 'os';
 import { isAbsolute, join } from 'path';
-import { makeFolder } from './make-folder';
 import { reason } from '../input/reason';
 import { UsageError } from '../input/usage-error';
 
@@ -29,7 +28,7 @@ export function cacheFolderIn(
   const folder = named ?? defaultFolder;
   if (folder === undefined) return undefined;
   try {
-    makeFolder(folder);
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
     // A read-only cache, such as one that CI restores, is still read.
     accessSync(folder, constants.R_OK + constants.X_OK + (isOurs(folder) ? 0 : constants.W_OK));
     if (named !== undefined) refuseOtherFiles(named);

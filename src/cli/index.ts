@@ -1,13 +1,13 @@
 #!/usr/bin/env node
 import { readFileSync } from 'fs';
+import { enableCompileCache } from 'module';
 import { extname, join } from 'path';
 import { isMainThread } from 'worker_threads';
 import { processStreams } from './output/terminal';
 import { PACKAGE_FOLDER } from './package-folder';
 import { needsRestart, restartWithinLimit } from './process/address-space';
 import { proveInWorker } from './threads/main-thread';
-import { loadCompiled } from '../cache/compiled-code';
-import { cacheFolder } from '../cache/folder';
+import { cacheFolder, cacheFolderIn } from '../cache/folder';
 
 const [command, ...rest] = process.argv.slice(2);
 /** ts-node (`npm run cli`) supports neither threads nor compiled code. */
@@ -29,8 +29,7 @@ if (rest.length === 0 && (command === '--version' || command === '-V')) {
 
 /** Loads the program only here: `--version` and the main thread of `prove` do without. */
 function runProgram(): void {
-  const program = join(__dirname, 'command-line');
-  const folder = isCompiled && !rest.includes('--no-cache') ? cacheFolder(process.env) : undefined;
-  if (folder === undefined) module.require(program);
-  else loadCompiled(`${program}.js`, folder, /^[a-z]+$/.test(command ?? '') ? command : 'help');
+  const folder = isCompiled && !rest.includes('--no-cache') && cacheFolderIn(undefined, cacheFolder(process.env));
+  if (folder) enableCompileCache(join(folder, 'code'));
+  module.require(join(__dirname, 'command-line'));
 }

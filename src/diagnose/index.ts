@@ -4,7 +4,6 @@
  * (obstacles.ts). The explorer follows the other steps, first without help (future.ts), then after each edit of the
  * user (repair.ts).
  */
-import { groupedBy } from '../manifest/grouped';
 import { unquotedLines } from './causes/logs';
 import { type OtherOutputs, withDisagreement, withEarlierFailures } from './gaps/disagreement';
 import type { Diagnosed } from './gaps/missing';
@@ -124,7 +123,7 @@ function diagnoseMasked(
     lines,
     applied: changed?.applied,
   });
-  const otherOutputs = groupedBy(input.repeated ?? [], ({ first }) => objectKey(first));
+  const otherOutputs = Map.groupBy(input.repeated ?? [], ({ first }) => objectKey(first));
   const diagnosed = diagnoseAll(live, kubernetes, otherOutputs);
   const searches = searchesBy(explorer);
   const all = diagnosed.map(({ workload, found: { steps, described: _, ...found } }) => {

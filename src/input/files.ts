@@ -12,10 +12,10 @@ import {
   realpathSync,
 } from 'fs';
 import { basename, join, relative, sep } from 'path';
+import { searchableText } from '../manifest/text';
 import { METADATA_FILE } from './construct-paths';
 import { readToEnd } from './read-to-end';
 import { reason } from './reason';
-import { searchableText } from './units/file-content';
 import { UsageError } from './usage-error';
 import { LIMITS } from '../manifest/limits';
 

@@ -8,7 +8,7 @@ import type { WrittenManifests } from '../manifest/objects';
 import { once } from '../manifest/once';
 import { type ManifestFile, type ReadResult, readManifests } from '../manifest/read';
 import { withSuccessors } from '../manifest/successors';
-import { decodeUtf8 } from '../manifest/text';
+import { searchableText } from '../manifest/text';
 import type { ProveInput } from '../prove';
 import type { Source } from '../report/format/code-window';
 import { counted } from '../report/format/layout';
@@ -31,13 +31,8 @@ export function inputFrom(files: readonly ManifestFile[], pathsIn: readonly Cons
 
 /** The lines of these files. Each file is split on first use. */
 export function sourceOf(files: readonly ManifestFile[]): Source {
-  const sources = new Map(files.map(({ path, bytes }) => [path, once(() => linesOf(bytes))]));
+  const sources = new Map(files.map(({ path, bytes }) => [path, once(() => searchableText(bytes).split(/\r?\n/))]));
   return (path) => sources.get(path)?.();
-}
-
-function linesOf(bytes: Uint8Array): readonly string[] | undefined {
-  const decoded = decodeUtf8(bytes);
-  return ('text' in decoded ? decoded.text : new TextDecoder().decode(bytes)).split(/\r?\n/);
 }
 
 /** A message if there is no StatefulSet, and no finding that explains why, such as unreadable input. */

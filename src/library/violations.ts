@@ -1,7 +1,7 @@
 import type { Violation } from './validation';
 import type { ConstructMetadata } from '../input/construct-paths';
 import type { FailOn, Location } from '../manifest/diagnostic';
-import { groupedBy, unique } from '../manifest/grouped';
+import { unique } from '../manifest/grouped';
 import type { Report, SetReport } from '../prove/report';
 import { harmless } from '../report/format/safe';
 import { place } from '../report/prove/finding';
@@ -19,7 +19,7 @@ export function violations(report: Report, failOn: FailOn, metadata: ConstructMe
       violation([finding], resourceAt('', finding.diagnostic.where)),
     ),
     ...shown.sets.flatMap((set) =>
-      [...groupedBy(failing(findings(set)), changeOf).values()].map((group) =>
+      [...Map.groupBy(failing(findings(set)), changeOf).values()].map((group) =>
         violation(group, resourceOf(set, metadata, group[0].diagnostic.where)),
       ),
     ),

@@ -1,9 +1,4 @@
-/** Items by key, in the order given, so that finding the items of one key does not take longer with more items. */
-export function groupedBy<T, K = string>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {
-  return groupedByAll(items, (item) => [keyOf(item)]);
-}
-
-/** The same for items with several keys. */
+/** `Map.groupBy` for items with several keys. */
 export function groupedByAll<T, K = string>(
   items: readonly T[],
   keysOf: (item: T) => readonly K[],

@@ -1,4 +1,3 @@
-import { groupedBy } from './grouped';
 import { emptyLists } from './objects';
 import type { Manifests, WrittenObject } from './objects';
 import { perObject } from './per-object';
@@ -8,7 +7,7 @@ export const NO_OBJECTS: Manifests = emptyLists();
 /** The objects of each namespace. */
 const byNamespace = perObject((manifests: Manifests): ReadonlyMap<string, Manifests> => {
   const lists = Object.entries<readonly WrittenObject[]>({ ...manifests }).map(
-    ([list, objects]) => [list, groupedBy(objects, ({ namespace }) => namespace)] as const,
+    ([list, objects]) => [list, Map.groupBy(objects, ({ namespace }) => namespace)] as const,
   );
   const namespaces = new Set(lists.flatMap(([, groups]) => [...groups.keys()]));
   const inOne = (namespace: string) =>

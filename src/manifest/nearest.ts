@@ -1,4 +1,5 @@
 /** Finds the names that a misspelt word may stand for. */
+import { distance as editDistance } from 'fastest-levenshtein';
 
 /** The number of suggestions for an unknown name. */
 const OFFERED = 3;
@@ -12,7 +13,7 @@ const MAX_NAME_LENGTH = 253;
  */
 export function nearest(word: string, ids: readonly string[]): string[] {
   const distance = (id: string): number =>
-    Math.min(...[id, ...id.split('/')].map((part) => edits(word.slice(0, MAX_NAME_LENGTH).toLowerCase(), part)));
+    Math.min(...[id, ...id.split('/')].map((part) => editDistance(word.slice(0, MAX_NAME_LENGTH).toLowerCase(), part)));
   const distances = new Map(ids.map((id) => [id, distance(id)]));
   return [...ids].sort((a, b) => distances.get(a)! - distances.get(b)!).slice(0, OFFERED);
 }
@@ -22,20 +23,7 @@ export function meant(word: string, names: readonly string[]): string | undefine
   const lowerCase = word.toLowerCase();
   return names
     .filter((name) => Math.abs(name.length - word.length) <= name.length / 2 && name.length <= MAX_NAME_LENGTH)
-    .map((name) => ({ name, distance: edits(lowerCase, name.toLowerCase()) }))
+    .map((name) => ({ name, distance: editDistance(lowerCase, name.toLowerCase()) }))
     .filter(({ name, distance }) => distance <= name.length / 2)
     .sort((a, b) => a.distance - b.distance)[0]?.name;
-}
-
-/** The number of letters to insert, delete or change to turn one word into the other (Levenshtein). */
-export function edits(from: string, to: string): number {
-  let row = [...to, ''].map((_, index) => index);
-  for (const [index, letter] of [...from].entries()) {
-    const next = [index + 1];
-    for (const [at, other] of [...to].entries()) {
-      next.push(Math.min(next[at] + 1, row[at + 1] + 1, row[at] + (letter === other ? 0 : 1)));
-    }
-    row = next;
-  }
-  return row[row.length - 1];
 }

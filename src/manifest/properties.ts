@@ -1,5 +1,4 @@
 /** The format of PROPERTIES_ANNOTATION: one `PATH: VALUE` on each line, such as `backups.retention: 14 days`. */
-import { groupedBy } from './grouped';
 import { hiddenText } from './secrets/public-values';
 
 /** Values by their path. */
@@ -20,7 +19,7 @@ export const propertyName = (path: string): string => path.split('.')[0];
 /** Replaces the largest properties by their checksums, until the text of all properties is short enough. */
 export function withinLimit(properties: Properties): Properties {
   if (formatProperties(properties).length <= MAX_LENGTH) return properties;
-  const texts = [...groupedBy([...properties], ([path]) => propertyName(path))].map(([name, lines]) => ({
+  const texts = [...Map.groupBy([...properties], ([path]) => propertyName(path))].map(([name, lines]) => ({
     name,
     text: formatProperties(new Map(lines)),
   }));

@@ -1,5 +1,5 @@
 /** The kinds of Kubernetes' own API groups. Another kind in these groups must be misspelt. */
-import { edits } from './nearest';
+import { distance as editDistance } from 'fastest-levenshtein';
 import { linear } from './linear';
 
 export interface Type {
@@ -114,7 +114,7 @@ export interface Mistake {
 export function mistakeIn({ apiVersion, kind }: Type): Mistake | undefined {
   const declaring = DECLARING_KINDS.get(apiGroup({ apiVersion }));
   if (declaring !== undefined && !declaring.includes(kind.replace(/List$/, ''))) {
-    const similar = declaring.find((name) => edits(kind.slice(0, 40).toLowerCase(), name.toLowerCase()) <= 2);
+    const similar = declaring.find((name) => editDistance(kind.slice(0, 40).toLowerCase(), name.toLowerCase()) <= 2);
     if (similar !== undefined) return { meant: { apiVersion, kind: similar } };
   }
   const known = KINDS.get(apiVersion);
@@ -141,7 +141,7 @@ function nearestType(apiVersion: string, kind: string): Type | undefined {
   let nearest: { readonly type?: Type; readonly distance: number } = { distance: most };
   // Comparing takes long for long words, so kinds that are much longer or shorter are skipped.
   for (const type of TYPES.filter((candidate) => Math.abs(candidate.kind.length - word.length) < most)) {
-    const distance = edits(word, type.kind.toLowerCase()) + (type.apiVersion === apiVersion ? 0 : 0.5);
+    const distance = editDistance(word, type.kind.toLowerCase()) + (type.apiVersion === apiVersion ? 0 : 0.5);
     if (distance < nearest.distance) nearest = { type, distance };
   }
   return nearest.type;

@@ -1,5 +1,5 @@
 import type { LabelSelector, StringMap } from './api/types';
-import { groupedBy, groupedByAll } from './grouped';
+import { groupedByAll } from './grouped';
 import { selects } from './selector';
 
 type Labels = StringMap | undefined;
@@ -24,7 +24,7 @@ export function selectorIndex<T>(
   });
   const byPair = groupedByAll(wanted, ({ pairs }) => pairs);
   const count = (pair: string) => byPair.get(pair)?.length ?? 0;
-  const byRarest = groupedBy(wanted, ({ pairs }) =>
+  const byRarest = Map.groupBy(wanted, ({ pairs }) =>
     pairs.length === 0 ? ANY : pairs.reduce((rarest, pair) => (count(pair) < count(rarest) ? pair : rarest)),
   );
   return (labels) =>

@@ -1,7 +1,6 @@
 /** Objects of API versions that Kubernetes has removed, read in the version that replaced them. */
 import type { Diagnostic } from './diagnostic';
 import { REMOVED_API } from './findings';
-import { groupedBy } from './grouped';
 import { listOf } from './kinds';
 import { mapLists, type WrittenManifests } from './objects';
 import type { ReadResult, RemovedObject } from './read';
@@ -10,7 +9,7 @@ type WithRemoved = Pick<ReadResult, 'manifests' | 'diagnostics' | 'removed'>;
 
 export function withObjects(manifests: WrittenManifests, removed: readonly RemovedObject[]): WrittenManifests {
   if (removed.length === 0) return manifests;
-  const groups = groupedBy(removed, ({ object: { apiVersion, kind } }) => listOf(apiVersion, kind) ?? 'others');
+  const groups = Map.groupBy(removed, ({ object: { apiVersion, kind } }) => listOf(apiVersion, kind) ?? 'others');
   return mapLists(manifests, (objects, list) => [...objects, ...(groups.get(list) ?? []).map(({ object }) => object)]);
 }
 

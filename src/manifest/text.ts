@@ -5,48 +5,36 @@ export type Decoded =
   | { readonly problem: string; readonly offset: number; readonly advice: string };
 
 /**
- * Decodes what go-yaml reads: UTF-8 with or without a byte order mark, and UTF-16 with one
+ * What go-yaml reads: UTF-8 with or without a byte order mark, and UTF-16 with one
  * (readerc.go:yaml_parser_determine_encoding).
- *
- * @param before the number of bytes before these in their file
  */
+function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+export const isUtf16 = (bytes: Uint8Array): boolean => encodingOf(bytes) !== 'utf-8';
+
+/** The text of a file in which to search, or to quote. Invalid bytes become replacement characters. */
+export const searchableText = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes);
+
+/** @param before the number of bytes before these in their file */
 export function decodeUtf8(bytes: Uint8Array, before = 0): Decoded {
-  const [first, second] = bytes;
-  if (isUtf16(bytes)) return decodeUtf16(bytes, first === 0xff ? 'utf-16le' : 'utf-16be');
-  if (bytes.length > 1 && (first === 0) !== (second === 0)) {
-    return { problem: 'the file is UTF-16 without a byte order mark', offset: 0, advice: 'save it as UTF-8' };
-  }
   try {
-    return { text: new TextDecoder('utf-8', { fatal: true }).decode(bytes) };
+    return { text: new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes) };
   } catch {
-    const offset = invalidUtf8At(bytes) ?? 0;
-    return { problem: `invalid UTF-8 at byte ${before + offset}`, offset, advice: 'save the file as UTF-8' };
+    const advice = 'save the file as UTF-8';
+    if (isUtf16(bytes)) return { problem: 'invalid UTF-16', offset: 0, advice };
+    const repaired = new TextEncoder().encode(new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes));
+    const offset = bytes.findIndex((byte, at) => byte !== repaired[at] || at === bytes.length - 1);
+    return { problem: `invalid UTF-8 at byte ${before + offset}`, offset, advice };
   }
 }
 
-/** Whether bytes begin with a byte order mark of UTF-16. */
-export const isUtf16 = ([first, second]: Uint8Array): boolean =>
-  (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
-
-function decodeUtf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Decoded {
-  try {
-    return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
-  } catch {
-    return { problem: 'invalid UTF-16', offset: 0, advice: 'save the file as UTF-8' };
-  }
-}
-
-/** The index of the first byte that is not part of a well-formed UTF-8 sequence. */
-function invalidUtf8At(bytes: Uint8Array): number | undefined {
-  for (let index = 0; index < bytes.length;) {
-    const length = sequenceLength(bytes, index);
-    if (length === 0) return index;
-    index += length;
-  }
-  return undefined;
-}
-
-/** The length of the well-formed UTF-8 sequence that starts here, 0 where none does (Unicode 15, table 3-7). */
+/**
+ * The length of the well-formed UTF-8 sequence that starts here, 0 where none does (Unicode 15, table 3-7). Go replaces
+ * each invalid byte, where TextDecoder replaces a whole sequence.
+ */
 export function sequenceLength(bytes: Uint8Array, index: number): 0 | 1 | 2 | 3 | 4 {
   const first = bytes[index];
   if (first < 0x80) return 1;

@@ -1,6 +1,5 @@
 /** Marks the rows whose name alone does not say which object they mean. */
 import type { ObjectPlan, SetPlan } from './report';
-import { groupedBy } from '../manifest/grouped';
 
 type Row = SetPlan | ObjectPlan;
 
@@ -9,7 +8,7 @@ const keyOf = (row: Row): string => `${'kind' in row ? row.kind : ''} ${row.name
 /** @param rows also the rows of unchanged objects */
 export function markNamesakes<R extends Row>(rows: readonly R[]): R[] {
   const inNamespaces = new Map(
-    [...groupedBy(rows, keyOf)].map(([key, same]) => [key, groupedBy(same, ({ namespace }) => namespace)]),
+    [...Map.groupBy(rows, keyOf)].map(([key, same]) => [key, Map.groupBy(same, ({ namespace }) => namespace)]),
   );
   return rows.map((row) => {
     const namespaces = inNamespaces.get(keyOf(row))!;

@@ -9,7 +9,6 @@ import { type Adopted, type Adoption, type AdoptionStep, KEPT, PROGRAM } from '.
 import type { Entry } from '../adopt/release/ledger';
 import { shellWord } from '../advice/kubectl';
 import { inProse } from '../base/format';
-import { groupedBy } from '../manifest/grouped';
 
 export interface AdoptionOptions {
   readonly folder: string;
@@ -97,8 +96,8 @@ function summary({ sets, name, construct, namespace, ownMeans }: Adoption): stri
 
 /** Fields with the same words share a paragraph, also fields of several objects. */
 function entries(all: readonly Entry[]): string[] {
-  return [...groupedBy(all, ({ words }) => words).values()].flatMap((group) => [
-    ...[...groupedBy(group, ({ object }) => object).values()].flatMap((fields) =>
+  return [...Map.groupBy(all, ({ words }) => words).values()].flatMap((group) => [
+    ...[...Map.groupBy(group, ({ object }) => object).values()].flatMap((fields) =>
       paragraph(`${fields[0].object}: ${fields.map(({ field }) => field || 'all fields').join(', ')}`, '  ', '    '),
     ),
     ...(group[0].words === '' ? [] : paragraph(group[0].words, '      -> ')),
@@ -137,7 +136,7 @@ function steps(all: readonly AdoptionStep[], prefix: string, palette: Palette): 
 function leftovers({ leftovers: all }: Adoption, hasFile: boolean): string[] {
   const lines = (isNeeded: boolean): string[] =>
     [
-      ...groupedBy(
+      ...Map.groupBy(
         all.filter((leftover) => leftover.isNeeded === isNeeded),
         ({ words }) => words,
       ).values(),

@@ -4,7 +4,6 @@ import { admit } from '../admission/admit';
 import type { Labels } from '../environment/profile';
 import { typed } from '../manifest/api/typed';
 import type { PodSpec } from '../manifest/api/types';
-import { groupedBy } from '../manifest/grouped';
 import { annotationsOf, labelsOf, sortedEntries } from '../manifest/metadata';
 import { nearby } from '../manifest/nearby';
 import type { Manifests, WrittenObject } from '../manifest/objects';
@@ -73,7 +72,7 @@ export function databaseName({ written, labels, rawSpec }: PodTemplate): string 
   return instance.endsWith(suffix) ? instance.slice(0, -suffix.length) : '';
 }
 
-const templatesByDatabase = perObject((near: Manifests) => groupedBy(podTemplates(near), databaseName));
+const templatesByDatabase = perObject((near: Manifests) => Map.groupBy(podTemplates(near), databaseName));
 
 /** The name of a database in its program. A prefix of Kustomize changes the name of the set, and leaves the labels. */
 export const originalName = (subject: Subject): string => serverPods(subject).labels[INSTANCE_LABEL] || subject.name;

@@ -1,6 +1,5 @@
 /** Where the pods of a running StatefulSet are. `diagnose` knows that, and `prove` and `plan` know only the rules. */
 import type { Place } from '../environment/outages/ground';
-import { groupedBy } from '../manifest/grouped';
 
 export interface PlacedPod {
   readonly name: string;
@@ -17,7 +16,7 @@ export interface Running {
 
 /** The pods of each node or zone, the fullest first. Pods of unknown zones count as one zone. */
 export const podsByPlace = (pods: readonly PlacedPod[], place: Place): [name: string, pods: readonly PlacedPod[]][] =>
-  [...groupedBy(pods, (pod) => pod[place] ?? '')].sort(([, a], [, b]) => b.length - a.length);
+  [...Map.groupBy(pods, (pod) => pod[place] ?? '')].sort(([, a], [, b]) => b.length - a.length);
 
 export const mostInOnePlace = (pods: readonly PlacedPod[], place: Place): number =>
   podsByPlace(pods, place).at(0)?.[1].length ?? 0;

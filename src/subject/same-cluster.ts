@@ -5,7 +5,7 @@ import { textsOfPod } from './names/texts';
 import { servicesSelecting } from './surroundings';
 import { engineOf } from '../images';
 import { repositoryOf } from '../images/reference';
-import { groupedBy, groupedByAll, unique } from '../manifest/grouped';
+import { groupedByAll, unique } from '../manifest/grouped';
 import { nearby } from '../manifest/nearby';
 import type { ManifestObject, Manifests, StatefulSet } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
@@ -21,7 +21,7 @@ function programOf({ object: { spec } }: Member): string {
 /** For each StatefulSet, the others with the same governing Service, and those whose pods or Services it names. */
 function linksAmong(sets: readonly Member[], manifests: Manifests): (readonly [Member, Member])[] {
   const byName = new Map(sets.map((set) => [set.name, set]));
-  const byGoverning = groupedBy(sets, ({ object: { spec } }) => spec.serviceName);
+  const byGoverning = Map.groupBy(sets, ({ object: { spec } }) => spec.serviceName);
   const byService = groupedByAll(sets, (set) => servicesSelecting(set, manifests).map(({ name }) => name));
   return sets.flatMap((set) => {
     const texts = textsOfPod({ set, manifests });
@@ -37,7 +37,7 @@ function linksAmong(sets: readonly Member[], manifests: Manifests): (readonly [M
 
 const clustersIn = perObject((near: Manifests): ReadonlyMap<string, readonly Member[]> => {
   const clusters = new Map(near.statefulSets.map((set) => [set.name, [set]]));
-  const programs = [...groupedBy(near.statefulSets, programOf).values()].filter((sets) => sets.length > 1);
+  const programs = [...Map.groupBy(near.statefulSets, programOf).values()].filter((sets) => sets.length > 1);
   for (const [set, other] of programs.flatMap((sets) => linksAmong(sets, near))) {
     const [joining, cluster] = [clusters.get(set.name)!, clusters.get(other.name)!];
     if (joining === cluster) continue;

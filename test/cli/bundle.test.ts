@@ -23,11 +23,16 @@ const TESTDATA = join(__dirname, '..');
 const manifest = join(folder, 'web.yaml');
 writeFileSync(manifest, STATEFUL_SET);
 
-test('the prover is four files, which need nothing but Node.js and the cdk8s of the user', () => {
-  expect(files).toEqual(['cli/command-line.js', 'cli/index.js', 'library/index.js', 'prover.js']);
+test('the prover is five files, which need nothing but Node.js and the cdk8s of the user', () => {
+  expect(files).toEqual(['cli/command-line.js', 'cli/index.js', 'cli/socks.js', 'library/index.js', 'prover.js']);
   const loaded = texts.flatMap((text) => [...text.matchAll(/require\)?\("([^"]+)"\)/g)].map(([, name]) => name));
   const others = loaded.filter((name) => !builtinModules.includes(name.replace(/^node:/, '')));
   expect([...new Set(others)].sort()).toEqual(['../prover.js', 'cdk8s']);
+});
+
+test('the relay finds the SOCKS client beside its own bundle', () => {
+  expect(files.filter((_, at) => texts[at].includes('${__dirname}/socks.js'))).toEqual(['cli/command-line.js']);
+  expect(require(join(lib, 'cli/socks.js')).SocksClient.createConnection).toBeInstanceOf(Function);
 });
 
 test('the constructs are one file, which has the exports of the source with their types for jsii', () => {
@@ -62,7 +67,7 @@ test('the files are ASCII, so that V8 reads one byte for each character', () => 
 
 test('the files have the licences of the dependencies that are in them', () => {
   const licences = texts.flatMap((text) => [...text.matchAll(/^\/\*! (\S+)$/gm)].map(([, name]) => name));
-  expect(licences).toEqual(['commander', 'js-yaml', 're2js']);
+  expect(licences.join(' ')).toBe('commander ip-address smart-buffer socks fastest-levenshtein js-yaml re2js');
 });
 
 test.each([

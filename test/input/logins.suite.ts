@@ -9,7 +9,7 @@ import { type ChartServer, startChartServer } from './merge/chart-server';
 import { createFetcher } from '../../src/input/fetch';
 import type { Source } from '../../src/input/fetch/source';
 import { programsOutside } from '../../src/input/render/program';
-import { HOST_SILENT, PROXY_REFUSES_LOGIN } from '../messages';
+import { HOST_SILENT } from '../messages';
 
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const certificate = join(folder, 'tls.crt');
@@ -197,6 +197,6 @@ describe('through a SOCKS proxy', () => {
     };
     server.mode({ login });
     expect(pullWith('word')).toBe('fetched');
-    expect(pullWith('wrong')).toContain(PROXY_REFUSES_LOGIN);
+    expect(pullWith('wrong')).toContain('Socks5 Authentication failed');
   });
 });

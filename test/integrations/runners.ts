@@ -39,7 +39,7 @@ async function runScript(script: string, cwd: string, variables: Variables): Pro
   return { status, log };
 }
 
-/** Runs the step of action.yml with the files and variables that a GitHub runner provides. */
+/** Runs the step of action.yml that follows the installation of Node, with the files and variables that a GitHub runner provides. */
 export async function runAction(
   { folder, repository }: Workspace,
   inputs: Variables,
@@ -49,7 +49,7 @@ export async function runAction(
   const {
     inputs: declared,
     runs: {
-      steps: [step],
+      steps: [, step],
     },
   } = load(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as any;
   const files = Object.fromEntries(['summary', 'output', 'event'].map((name) => [name, join(folder, name)]));

@@ -4,9 +4,8 @@ import { pack, peers, project } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED } from './programs';
 import { run, succeed } from './shell';
 
-// Runs the package on the lowest version that package.json allows, and on each supported release: nodejs.org/en/about/previous-releases.
-// The action and the hook use the Node of a runner, so they have to keep working on the oldest Node of any release.
-const VERSIONS = { oldest: '20.16.0', older: '22', maintained: '24', required: '26.0.0', newest: '26' };
+// Runs the package on the lowest version that package.json allows, and on the newest of that release.
+const VERSIONS = { required: '26.0.0', newest: '26' };
 
 const expected = expectedManifest();
 const folder = project([pack(), ...peers('highest')]);

@@ -15,7 +15,6 @@ import {
 import { profileOf } from '../../src/cluster/profile';
 import { get, now } from '../../src/cluster/row';
 import type { Gates } from '../../src/kubernetes/gates';
-import { groupedBy } from '../../src/manifest/grouped';
 import { prove } from '../../src/prove';
 import { storageSticky } from '../../src/prove/question/guarantees/storage';
 import type { Cell } from '../../src/prove/report';
@@ -964,7 +963,7 @@ const each = <How extends Bug['shown'][number]['how']>(how: How) =>
 function byProblem(versions: readonly string[], problemOf: (version: string) => Problem): (readonly string[])[] {
   return IS_THOROUGH
     ? versions.map((version) => [version])
-    : [...groupedBy(versions, (version) => JSON.stringify(problemOf(version))).values()];
+    : [...Map.groupBy(versions, (version) => JSON.stringify(problemOf(version))).values()];
 }
 
 const problemsOf = (

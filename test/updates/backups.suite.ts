@@ -128,6 +128,7 @@ describe('the stored files of 1.3.0', () => {
       rmSync(archived(site, SECOND.file));
       execFileSync('mkfifo', [pipe]);
       const initialData = fromClaim(SCRATCH_CLAIM);
+      site.cluster.claim('orders-backups');
       await startRestore(site, initialData);
       await untilLogged(site, 'orders-again-restore', 'restore', pattern`${REPLAY_PROGRESS}`);
       await site.cluster.type(DELETE_JOB);

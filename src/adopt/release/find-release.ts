@@ -7,7 +7,6 @@ import { withoutDefaults } from './plain';
 import type { Release } from './release';
 import { inProse, thousands } from '../../base/format';
 import { typed } from '../../manifest/api/typed';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf, labelsOf, metadataOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
@@ -92,7 +91,7 @@ function chooseSets(
         : `the input has no StatefulSet ${wanted}. It has ${names(sets)}`,
     );
   }
-  const firsts = [...groupedBy(chosen, (set) => groups.get(set)!).values()].map(([set]) => set);
+  const firsts = [...Map.groupBy(chosen, (set) => groups.get(set)!).values()].map(([set]) => set);
   if (firsts.length === 1) return chosen;
   const isOne = firsts.every((first) => instanceOf(first) !== undefined && instanceOf(first) === instanceOf(firsts[0]));
   const count = isOne

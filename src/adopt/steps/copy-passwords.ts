@@ -2,7 +2,6 @@ import { withFailureMessage } from './exec';
 import { type InNamespace, kubectlIn } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { inProse } from '../../base/format';
-import { groupedBy } from '../../manifest/grouped';
 import type { MovedPassword } from '../translate/passwords';
 
 /** Prints the entry of a patch, or nothing once the variable is a reference. YAML reads the quotes of Go. */
@@ -12,7 +11,7 @@ const entryOf = ({ list, container, variable, key }: MovedPassword): string =>
 
 /** The values pass from one kubectl to another, so they are in no file, command line or terminal. */
 export function copyPasswordSteps(place: InNamespace, passwords: readonly MovedPassword[]): Step[] {
-  return [...groupedBy(passwords, ({ secret }) => secret)].map(([secret, own]) => {
+  return [...Map.groupBy(passwords, ({ secret }) => secret)].map(([secret, own]) => {
     const [{ workload }] = own;
     const patch = `go-template=stringData: { ${own.map(entryOf).join('')}}`;
     const missing = own.map(({ key }) => `{{if not (index .data "${key}")}}missing{{end}}`).join('');

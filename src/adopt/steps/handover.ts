@@ -6,7 +6,6 @@ import { kubectlIn, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { inProse } from '../../base/format';
 import type { Applier } from '../../manifest/applier';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { ARGO_IGNORES, KEEP_MARKS } from '../../manifest/keep-marks';
 import { annotationsOf, labelsOf } from '../../manifest/metadata';
@@ -113,7 +112,7 @@ function changeCommands(verb: string, objects: readonly Reference[], changes: re
   if (changes.length === 0) return [];
   const words = changes.map(shellWord).join(' ');
   const commands: string[] = [];
-  for (const group of groupedBy(objects, ({ namespace }) => namespace).values()) {
+  for (const group of Map.groupBy(objects, ({ namespace }) => namespace).values()) {
     const required = group.filter(({ isOptional }) => !isOptional).map(resourceOf);
     const optional = group.filter(({ isOptional }) => isOptional).map(resourceOf);
     if (required.length > 0) commands.push(kubectlIn(group[0], `${verb} ${required.join(' ')} ${words}`));

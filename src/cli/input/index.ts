@@ -27,7 +27,6 @@ import { withUnrelatedAsWarnings } from '../../input/unrelated';
 import { UsageError } from '../../input/usage-error';
 import { CREATIONS_FILE } from '../../manifest/creations';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { emptyLists, mapLists, type WrittenManifests } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
 import type { ProveInput } from '../../prove';
@@ -201,7 +200,7 @@ function combined(
 
 /** Overlays repeat the findings of their base. */
 export const withoutRepeated = (all: readonly Diagnostic[]): Diagnostic[] =>
-  [...groupedBy(all, ({ message, where }) => JSON.stringify([message, where])).values()].map(([first]) => first);
+  [...Map.groupBy(all, ({ message, where }) => JSON.stringify([message, where])).values()].map(([first]) => first);
 
 function withConstructsIn(file: InputFile, input: ProveInput): ProveInput {
   const located = (manifests: WrittenManifests): WrittenManifests =>

@@ -1,10 +1,10 @@
 /** Writes the rules of a NetworkPolicy in fewer bytes. They admit the same connections. */
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 
 /** The label in which the peers differ most. */
 function mostVariedLabel(peers: readonly any[]): string | undefined {
   const labels = peers.flatMap(({ podSelector }) => Object.entries(podSelector?.matchLabels ?? {}));
-  const counts = [...groupedBy(labels, ([key]) => key)].map(
+  const counts = [...Map.groupBy(labels, ([key]) => key)].map(
     ([key, own]) => [key, new Set(own.map(([, value]) => value)).size] as const,
   );
   return counts.sort((a, b) => b[1] - a[1]).at(0)?.[0];
@@ -18,7 +18,7 @@ function mergePeers(peers: readonly any[]): any[] {
     const rest = value === undefined ? peer : { ...peer, podSelector: { ...peer.podSelector, matchLabels: others } };
     return { peer, value, rest };
   });
-  const groups = groupedBy(parts, ({ value, rest }) => JSON.stringify([value === undefined, rest]));
+  const groups = Map.groupBy(parts, ({ value, rest }) => JSON.stringify([value === undefined, rest]));
   return [...groups.values()].map((group) => {
     const [{ peer, value, rest }] = group;
     if (value === undefined || group.length === 1) return peer;
@@ -30,7 +30,7 @@ function mergePeers(peers: readonly any[]): any[] {
 
 /** A rule without peers admits everybody, so it joins no rule that has some. */
 function mergeRules(rules: readonly any[], side: 'from' | 'to'): any[] {
-  const groups = groupedBy(rules, (rule) => JSON.stringify([rule.ports, !rule[side]?.length]));
+  const groups = Map.groupBy(rules, (rule) => JSON.stringify([rule.ports, !rule[side]?.length]));
   return [...groups.values()].map(([first, ...others]) =>
     first[side]?.length ? { ...first, [side]: mergePeers([first, ...others].flatMap((rule) => rule[side])) } : first,
   );

@@ -7,7 +7,6 @@ import { NO_PROVISIONER } from '../../environment/profile';
 import { typed } from '../../manifest/api/typed';
 import type { ObjectReference } from '../../manifest/api/types';
 import { claimSpec, classNameOf, volumeSpec } from '../../manifest/claims';
-import { groupedBy } from '../../manifest/grouped';
 import { RELEASE } from '../../manifest/guards/names';
 import { listsClaim, markersIn } from '../../manifest/guards/recognize';
 import { fieldAt, type JsonObject } from '../../manifest/json';
@@ -28,7 +27,7 @@ const claimRefOf = (volume: JsonObject): ObjectReference => volumeSpec(volume).c
 
 /** By the name of the claim that they are reserved for. Free volumes have an empty one. */
 const volumesIn = perObject((live: LiveObjects) =>
-  groupedBy(
+  Map.groupBy(
     live.ofKind('PersistentVolume').map(({ raw }) => raw),
     (raw) => claimRefOf(raw).name ?? '',
   ),

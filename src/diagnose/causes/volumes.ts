@@ -10,7 +10,6 @@ import { typed } from '../../manifest/api/typed';
 import type { VolumeAttachment } from '../../manifest/api/types';
 import { volumeSpec } from '../../manifest/claims';
 import { same } from '../../manifest/compare';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
@@ -172,7 +171,7 @@ function notMounted({ pod, workload }: ExistingPod, { message, reason }: LiveEve
 
 /** The pods that have a node and have not ended, by namespace and claim. */
 const usersIn = perObject((live: LiveObjects) =>
-  groupedBy(
+  Map.groupBy(
     live
       .ofKind('Pod')
       .filter(({ raw }) => nodeNameOf(raw) !== '' && !hasEnded(raw))
@@ -263,7 +262,7 @@ interface Attachment {
 
 const attachmentsIn = perObject((live: LiveObjects) => {
   const attachments = live.ofKind('VolumeAttachment').map(({ raw }) => typed(raw, 'VolumeAttachment'));
-  return groupedBy(attachments, ({ spec }) => spec?.source.persistentVolumeName ?? '');
+  return Map.groupBy(attachments, ({ spec }) => spec?.source.persistentVolumeName ?? '');
 });
 
 /** The attachment of one of the pod's volumes to another node. */

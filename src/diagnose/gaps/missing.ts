@@ -1,7 +1,7 @@
 /** Objects that the input lacks: what `diagnose` assumes about them, and the command that prints them. */
 import { kubectl } from '../../advice/kubectl';
 import { BINDING_KIND, POLICY_KIND } from '../../manifest/guards/objects';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { claimNames, podSpec } from '../../manifest/workloads';
 import { LIVE_KINDS } from '../live/kinds';
 import { asksForPromises, listsSets } from '../live/listing';
@@ -96,7 +96,7 @@ export const listAllCommand = (namespace: string): string =>
 /** One command for each namespace. Settled workloads need no more objects. */
 export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): Missing[] {
   const open = diagnosed.filter(({ found }) => found.state !== 'SETTLED');
-  return [...groupedBy(open, ({ workload }) => workload.namespace)].flatMap(([namespace, here]) => {
+  return [...Map.groupBy(open, ({ workload }) => workload.namespace)].flatMap(([namespace, here]) => {
     if (here.some(({ workload }) => workload.isSketch)) {
       const assumed = 'nothing else is wrong; tables and messages show neither specs nor volumes';
       return [{ kinds: NEEDED.map(({ kind }) => kind), assumed, command: listAllCommand(namespace) }];

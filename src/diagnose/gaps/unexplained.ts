@@ -8,7 +8,6 @@ import { plural } from '../../base/format';
 import { typed } from '../../manifest/api/typed';
 import { classNameOf } from '../../manifest/claims';
 import type { Location } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { metadataOf, objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
@@ -50,7 +49,7 @@ export function unexplained(
     message !== '' && (messages.has(message) || answered.some((evidence) => evidence.message.endsWith(message)));
   const all = [...warnings(live, isTroubled), ...statuses(live, diagnosed, isTroubled), ...troubleIn(lines)];
   const distinct = [
-    ...groupedBy(
+    ...Map.groupBy(
       all.filter((quotation) => !isShown(quotation)),
       keyOfQuotation,
     ).values(),
@@ -93,7 +92,7 @@ const keyOfQuotation = ({ reason, message }: Quotation): string => `${reason} ${
 /** The lines that mean nothing to `diagnose`, and have no word of a warning or an error. */
 export const unreadIn = (lines: readonly PastedLine[]): Unread[] =>
   [
-    ...groupedBy(
+    ...Map.groupBy(
       lines.filter((line) => !isTrouble(line.text)),
       ({ where }) => where.file,
     ).values(),

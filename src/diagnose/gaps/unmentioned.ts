@@ -1,7 +1,6 @@
 /** Adds the unhealthy pods, claims and nodes of a workload that its diagnosis has left out. Its state stays. */
 import type { OtherOutputs } from './disagreement';
 import { statusProblem } from './unexplained';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { objectName } from '../../manifest/metadata';
 import { claimNames, claimTemplates, podSpec } from '../../manifest/workloads';
@@ -60,7 +59,7 @@ export function withUnmentioned(
 
 /** One line for all objects in the same state, with the message of the first. */
 function merged(kind: string, states: readonly ObjectState[]): Evidence[] {
-  const groups = groupedBy(states, ({ reason }) => reason);
+  const groups = Map.groupBy(states, ({ reason }) => reason);
   return [...groups.values()].map((same) => {
     const [{ reason, message }] = same;
     const [first, ...others] = new Set(same.map(({ name }) => name));

@@ -7,7 +7,6 @@ import { admit, defaulted } from '../../admission/admit';
 import type { Kubernetes } from '../../environment/kubernetes';
 import type { PodSpec, ResourceList } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
-import { groupedBy } from '../../manifest/grouped';
 import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { labelsOf, metadataOf, withMetadata } from '../../manifest/metadata';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
@@ -19,7 +18,7 @@ export const hasTemplate = (set: JsonObject): boolean =>
   podSpec(set).containers.length > 0 && setSpec(set).updateStrategy !== undefined;
 
 export function withCompleteSets(manifests: WrittenManifests, kubernetes: Kubernetes): WrittenManifests {
-  const members = groupedBy(
+  const members = Map.groupBy(
     manifests.others.filter(({ kind }) => kind === 'Pod'),
     ({ namespace, name }) => `${namespace} ${name.replace(/-\d+$/, '')}`,
   );

@@ -3,7 +3,6 @@ import { uidOf } from './metadata';
 import type { LiveObjects } from './objects';
 import { secondsIn } from './time';
 import { typed } from '../../manifest/api/typed';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -66,9 +65,9 @@ const latestFirst = perObject((live: LiveObjects) =>
     .map(eventOf)
     .sort((a, b) => b.last - a.last),
 );
-const eventsIn = perObject((live: LiveObjects) => groupedBy(latestFirst(live), ({ about }) => objectKey(about)));
+const eventsIn = perObject((live: LiveObjects) => Map.groupBy(latestFirst(live), ({ about }) => objectKey(about)));
 const eventsByNamespace = perObject((live: LiveObjects) =>
-  groupedBy(latestFirst(live), ({ about }) => about.namespace),
+  Map.groupBy(latestFirst(live), ({ about }) => about.namespace),
 );
 
 /**

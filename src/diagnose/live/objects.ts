@@ -4,7 +4,6 @@ import { presentOf } from './clock';
 import { forbiddenResource } from './forbidden';
 import type { PastedLine } from './pasted-line';
 import { type Kubernetes, kubernetesOf } from '../../environment/kubernetes';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { isOwn } from '../../manifest/registered';
@@ -45,11 +44,11 @@ export function liveObjectsOf(
 ): LiveObjects {
   const manifests = asAdmitted({ ...input, others: input.others.filter(isOwn) });
   const all: readonly WrittenObject[] = Object.values(manifests).flat();
-  const byKind = groupedBy(all, ({ kind }) => kind);
-  const byNamespace = groupedBy(all, ({ kind, namespace }) => `${kind} ${namespace}`);
-  const byName = groupedBy(all, ({ kind, name }) => `${kind} ${name}`);
+  const byKind = Map.groupBy(all, ({ kind }) => kind);
+  const byNamespace = Map.groupBy(all, ({ kind, namespace }) => `${kind} ${namespace}`);
+  const byName = Map.groupBy(all, ({ kind, name }) => `${kind} ${name}`);
   const logLines = lines.filter(({ logOf }) => logOf !== undefined).sort((a, b) => a.where.line - b.where.line);
-  const logs = groupedBy(logLines, ({ logOf, namespace }) => `${namespace} ${logOf}`);
+  const logs = Map.groupBy(logLines, ({ logOf, namespace }) => `${namespace} ${logOf}`);
   return {
     ...presentOf(
       all.map(({ raw }) => raw),

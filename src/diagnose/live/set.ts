@@ -12,7 +12,6 @@ import { clusterOf } from '../../environment';
 import type { Kubernetes } from '../../environment/kubernetes';
 import { typed } from '../../manifest/api/typed';
 import { same } from '../../manifest/compare';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { metadataOf, objectName } from '../../manifest/metadata';
 import { NO_OBJECTS } from '../../manifest/nearby';
@@ -50,7 +49,7 @@ export const ANY_CLUSTER = clusterOf(undefined, NO_OBJECTS);
 
 /** Pods by their namespace and their name without its ordinal. */
 const members = perObject((live: LiveObjects) =>
-  groupedBy(live.ofKind('Pod'), ({ namespace, name }) => `${namespace} ${name.replace(/-\d+$/, '')}`),
+  Map.groupBy(live.ofKind('Pod'), ({ namespace, name }) => `${namespace} ${name.replace(/-\d+$/, '')}`),
 );
 
 export function liveSetOf(set: ManifestObject<StatefulSet>, live: LiveObjects, kubernetes: Kubernetes): LiveSet {

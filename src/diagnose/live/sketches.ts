@@ -5,7 +5,6 @@ import { UNNAMED_POD, eventOf } from './events';
 import { isMemberName, ownersOf } from './metadata';
 import { hasEnded, isReady, liveContainers } from './pod';
 import { podStatus } from './status';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
@@ -30,7 +29,7 @@ export function withSketches(given: WrittenManifests): WrittenManifests {
   const pods = manifests.others.filter(({ kind }) => kind === 'Pod');
   const isRow = ({ kind, raw }: WrittenObject): boolean => kind === 'Pod' && podSpec(raw).containers.length === 0;
   if (pods.length > 0 && !pods.some(isRow)) return manifests;
-  const events = groupedBy(
+  const events = Map.groupBy(
     eventObjects.map((source) => ({ source, ...eventOf(source) })).sort((a, b) => b.last - a.last),
     ({ about }) => `${about.kind} ${about.namespace} ${about.name}`,
   );
@@ -56,7 +55,7 @@ export function withSketches(given: WrittenManifests): WrittenManifests {
     manifests.claims.length > 0
       ? manifests.claims
       : sketched('PersistentVolumeClaim', claimStatusFromEvents).filter((claim) => !isBound(claim));
-  const claimsByPod = groupedBy(
+  const claimsByPod = Map.groupBy(
     claims.flatMap(({ name, namespace }) => podNamesIn(name).map((pod) => ({ name, key: `${namespace} ${pod}` }))),
     ({ key }) => key,
   );

@@ -10,7 +10,6 @@ import { typed } from '../../manifest/api/typed';
 import type { PodSpec } from '../../manifest/api/types';
 import { same } from '../../manifest/compare';
 import type { Location } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { labelsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
@@ -82,7 +81,7 @@ function resourceOf({ apiVersion, kind, name }: Owner): string {
 }
 
 /** Computed once, because the cause of each pod asks for them. */
-export const readyByRevision = perObject(({ pods }: Workload) => groupedBy(pods.filter(isReady), revisionOfPod));
+export const readyByRevision = perObject(({ pods }: Workload) => Map.groupBy(pods.filter(isReady), revisionOfPod));
 
 /**
  * All workloads of the input, but for the sets that are modelled.
@@ -91,7 +90,7 @@ export const readyByRevision = perObject(({ pods }: Workload) => groupedBy(pods.
  */
 export function otherWorkloads(live: LiveObjects, modelled: ReadonlySet<JsonObject>): Workload[] {
   const pods = live.ofKind('Pod').filter(({ raw }) => !modelled.has(raw));
-  const owned = groupedBy(pods, (pod) => objectKey(workloadNameOf(live, pod)));
+  const owned = Map.groupBy(pods, (pod) => objectKey(workloadNameOf(live, pod)));
   const workloadObjects = KINDS.flatMap((kind) => live.ofKind(kind));
   const raws = (of: readonly WrittenObject[] = []): JsonObject[] => of.map(({ raw }) => raw);
   // An event is all that shows a workload whose kind is not in the input, and whose pods are refused.
@@ -109,7 +108,7 @@ export function otherWorkloads(live: LiveObjects, modelled: ReadonlySet<JsonObje
     ...[...owned.values()].map(([source]) => ({ named: workloadNameOf(live, source), source })),
     ...refused,
   ];
-  return [...groupedBy(sources, ({ named }) => objectKey(named))]
+  return [...Map.groupBy(sources, ({ named }) => objectKey(named))]
     .filter(([, [{ source }]]) => !modelled.has(source.raw))
     .map(([key, [{ named, source }]]) => workloadOf(live, named, source.at(), raws(owned.get(key))));
 }

@@ -2,7 +2,6 @@
 import { policiesNotPermitted, protectedObject, unwatchedSet } from './guards';
 import { refusedClaim, refusedObject, refusedSet } from './refusals';
 import { anyOf, inSequence } from '../../base/patterns';
-import { groupedBy } from '../../manifest/grouped';
 import { readRefusal, REFUSAL_START } from '../../refusals/read';
 import { readOnlyStep, refusalSteps } from '../causes/advice';
 import { LIVE_KINDS, POLICY_KINDS } from '../live/kinds';
@@ -255,7 +254,7 @@ export function answersTo(lines: readonly PastedLine[], states: ReadonlySet<Stat
     const unnamed = { kind: '', name: 'the rollout', namespace, where, why: [] };
     return [{ ...unnamed, ...answer, steps: repairSteps(steps), evidence }];
   });
-  return [...groupedBy(answered, ({ kind, name, what }) => `${kind} ${name} ${what}`).values()].map((same) => {
+  return [...Map.groupBy(answered, ({ kind, name, what }) => `${kind} ${name} ${what}`).values()].map((same) => {
     const distinct = new Map(same.map(({ evidence: [each] }) => [each.message, each]));
     return { ...same.at(-1)!, evidence: [...distinct.values()].slice(-MAX_QUOTATIONS) };
   });

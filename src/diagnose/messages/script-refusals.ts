@@ -1,7 +1,7 @@
 /** Refusals of our own scripts, in a pod's status, events or annotations. The model lacks them: it can be ready. */
 import { STALLED_VOLUME } from '../../refusals/servers';
 import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { annotationOf, objectName } from '../../manifest/metadata';
 import { readRefusal } from '../../refusals/read';
 import type { Refusal } from '../../refusals/refusal';
@@ -48,7 +48,7 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   if (starting !== undefined) return starting;
 
   const [{ context, container, refusal, hasExited, age }] = refusing;
-  const distinct = [...groupedBy(refusing, (pod) => `${pod.context.name} ${pod.refusal.id}`).values()].map(
+  const distinct = [...Map.groupBy(refusing, (pod) => `${pod.context.name} ${pod.refusal.id}`).values()].map(
     ([one]) => one,
   );
   const notes = distinct.map((pod) => `${pod.context.name} refuses (${pod.refusal.id}): ${pod.refusal.problem}`);

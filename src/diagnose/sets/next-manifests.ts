@@ -4,7 +4,6 @@
  */
 import type { Kubernetes } from '../../environment/kubernetes';
 import { same } from '../../manifest/compare';
-import { groupedBy } from '../../manifest/grouped';
 import { isObject, type Json, type JsonObject } from '../../manifest/json';
 import { metadataOf } from '../../manifest/metadata';
 import { mapLists, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
@@ -75,7 +74,7 @@ function inNamespaces(next: WrittenManifests, live: WrittenManifests): WrittenMa
       .map(({ kind, name }) => `${kind} ${name}`),
   );
   const namespace = [running.filter(({ kind, name }) => names.has(`${kind} ${name}`)), live.statefulSets, running]
-    .map((objects) => [...groupedBy(objects, (object) => object.namespace).keys()])
+    .map((objects) => [...Map.groupBy(objects, (object) => object.namespace).keys()])
     .find((namespaces) => namespaces.length === 1)?.[0];
   const isMoved = ({ raw, kind }: WrittenObject): boolean =>
     metadataOf(raw).namespace === undefined && !CLUSTER_KINDS.includes(kind);

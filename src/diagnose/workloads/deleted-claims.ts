@@ -5,7 +5,6 @@
  */
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { metadataOf, objectName } from '../../manifest/metadata';
 import { claimNames, claimTemplates, podSpec, setSpec } from '../../manifest/workloads';
@@ -113,7 +112,7 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
       },
     ];
   }
-  const byPod = groupedBy(deleted, ({ pod }) => pod);
+  const byPod = Map.groupBy(deleted, ({ pod }) => pod);
   const allReady = waitFor(workload, workload.pods.filter(isReady).length);
   return pods.flatMap((pod, index) => {
     const claims = byPod.get(pod) ?? [];

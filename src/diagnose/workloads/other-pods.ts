@@ -1,6 +1,5 @@
 /** A diagnosis is about one pod. These sentences name the others that are not ready. */
 import type { Sentence } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { namesText } from '../causes/advice';
 
 export interface OtherPod {
@@ -14,7 +13,7 @@ const MAX_CAUSES = 8;
 /** @param first the cause in the first line of the diagnosis */
 export function describeOthers(pods: readonly OtherPod[], first?: Sentence): Sentence[] {
   const listed = (some: readonly OtherPod[]): string => namesText(some.map(({ name }) => name));
-  const groups = [...groupedBy(pods, ({ which }) => which).values()];
+  const groups = [...Map.groupBy(pods, ({ which }) => which).values()];
   const sentences = groups.slice(0, MAX_CAUSES).map((group) => {
     const [{ name, which }, ...alike] = group;
     if (which === first) return `it is the same with ${listed(group)}`;

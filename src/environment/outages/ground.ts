@@ -1,7 +1,7 @@
 /** The nodes and rules from which the pods of one node or zone are counted. Unlike a placement, they have no size limit. */
 import { type Cluster, type ClusterNode, nodeLabels, provisions, type Volume } from '..';
 import { BY_NODE, BY_ZONE } from '../../cluster/placement';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import type { PersistentVolumeClaim } from '../../manifest/objects';
 import { assumedNodes } from '../placement/assumed-nodes';
 import { mayRunOn } from '../placement/node-selection';
@@ -47,7 +47,7 @@ export const nameOfPlace = (place: Place, { name, labels }: ClusterNode): string
 
 /** The nodes that can take a pod, by the name of their node or zone. */
 export const placesIn = ({ nodes, rooms }: Ground, place: Place): ReadonlyMap<string, readonly ClusterNode[]> =>
-  groupedBy(
+  Map.groupBy(
     nodes.filter((node) => rooms.get(node)! > 0),
     (node) => nameOfPlace(place, node),
   );

@@ -5,7 +5,6 @@
 import { type Ground, nameOfPlace, type Place, placeOf, placesIn } from './ground';
 import type { ClusterNode } from '..';
 import { plural } from '../../base/format';
-import { groupedBy } from '../../manifest/grouped';
 import { reaches } from '../placement/storage';
 
 export interface Limit {
@@ -33,7 +32,7 @@ const mostBySpread = (pods: number, maxSkew: number, domains: number): number =>
 function spreadLimits({ pods, nodes, topology, rooms, isAssumed }: Ground, mayAssume: boolean): SpreadLimit[] {
   return topology.spread.map(({ domain, maxSkew, minDomains }, at): SpreadLimit => {
     const place = placeOf(domain);
-    const counted = [...groupedBy(nodes.filter(topology.isCounted[at]), (node) => nameOfPlace(place, node)).values()];
+    const counted = [...Map.groupBy(nodes.filter(topology.isCounted[at]), (node) => nameOfPlace(place, node)).values()];
     const hasEmpty = counted.length < minDomains || counted.some((all) => all.every((node) => rooms.get(node) === 0));
     const described = hasEmpty ? Math.max(pods, minDomains) : counted.length;
     const assumed = mayAssume ? Math.max(minDomains, Math.min(counted.length, pods)) : minDomains;

@@ -4,7 +4,6 @@ import { hardSpreads, keepsApartBy, namesAsked, namesInTerm } from './topology';
 import { Cluster, ClusterNode, nodeLabels } from '..';
 import { MAX_NODES } from '../../cluster/placement';
 import type { NodeSelectorTerm, PodSpec, TopologySpreadConstraint } from '../../manifest/api/types';
-import { groupedBy } from '../../manifest/grouped';
 import { allStrings } from '../../manifest/json';
 import { HOSTNAME, ZONE_KEYS } from '../profile';
 
@@ -86,7 +85,7 @@ function lackingFor(
   const most = Math.min(replicas, keepsApartBy(HOSTNAME, own, cluster) ? MAX_NODES : 2);
   const zonal = terms.filter((term) => namesInTerm(term, [HOSTNAME]).length === 0);
   const volumes = zonal.map((term) => namesInTerm(term, ZONE_KEYS)).filter((zones) => zones.length === 1);
-  return [...groupedBy(volumes, ([zone]) => zone)].flatMap(([zone, { length }]) => {
+  return [...Map.groupBy(volumes, ([zone]) => zone)].flatMap(([zone, { length }]) => {
     const lacking = Math.min(most, length) - zoneOfNodes.filter((each) => each === zone).length;
     return Array.from({ length: Math.max(0, lacking) }, () => zone);
   });

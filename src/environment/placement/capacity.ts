@@ -6,7 +6,6 @@ import { roomOn } from './room';
 import { isApartBy, type Topology, topologyOf } from './topology';
 import type { Cluster, ClusterNode } from '..';
 import { BINDS_AT_ONCE, BINDS_WITH_POD, BY_NODE, BY_ZONE, type Placement } from '../../cluster/placement';
-import { groupedBy } from '../../manifest/grouped';
 import { ZONE } from '../profile';
 
 /** The pods of one set that fit into a zone: on all of its nodes, and on the largest. */
@@ -46,7 +45,7 @@ export function capacityOf(own: OwnPods, cluster: Cluster, replicas: number, mod
   const isOnePerZone = isApartBy(topology, BY_ZONE);
   const hasZones = spread !== undefined || isOnePerZone || modelled.placement.places.length > 1;
   const counted = nodes.filter(spread === undefined ? isEligible : topology.isCounted[topology.spread.indexOf(spread)]);
-  const groups = [...groupedBy(counted, hasZones ? zoneOf : () => '').values()];
+  const groups = [...Map.groupBy(counted, hasZones ? zoneOf : () => '').values()];
   // Assumed nodes are one more than the replicas, in each zone in turn, also beyond those that the model holds.
   const hasMoreNodes = cluster.nodes === undefined && nodes.length <= replicas && nodes.every(isEligible);
   const zones = groups.map((group, index): ZoneRoom => {

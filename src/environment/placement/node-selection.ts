@@ -1,5 +1,4 @@
 /** Which nodes a pod or a volume can use: component-helpers, scheduling/corev1/nodeaffinity/nodeaffinity.go. */
-import { groupedBy } from '../../manifest/grouped';
 import { toleratesNode } from './tolerations';
 import type { ClusterNode } from '..';
 import type { NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../../manifest/api/types';
@@ -25,7 +24,7 @@ export function isSelected(pod: PodSpec, node: ClusterNode): boolean {
 
 /** An assumed node has the labels that a pod asks for, but only one value for each label. */
 function canBeMet({ nodeSelector = {} }: PodSpec, { matchExpressions = [] }: NodeSelectorTerm): boolean {
-  return [...groupedBy(matchExpressions, ({ key }) => key)].every(([key, requirements]) => {
+  return [...Map.groupBy(matchExpressions, ({ key }) => key)].every(([key, requirements]) => {
     const named = requirements.flatMap(({ values = [] }) => values);
     const neighbours = named
       .map(parseInt64)

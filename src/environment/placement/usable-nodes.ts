@@ -4,7 +4,7 @@ import { hardSpreads } from './topology';
 import type { ClusterNode, Volume } from '..';
 import { MAX_NODES, MAX_SPREADS } from '../../cluster/placement';
 import type { PodSpec } from '../../manifest/api/types';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { allStrings } from '../../manifest/json';
 import { HOSTNAME, ZONE } from '../profile';
 
@@ -22,7 +22,7 @@ export function usableNodes(
   const withRoom = selected.filter((node) => roomOn(node, pod, 1) > 0);
   const usable = withRoom.length > 0 ? withRoom : selected;
   const tied = new Set(volumes.flatMap(({ node, nodeSelectorTerms }) => allStrings([node, nodeSelectorTerms])));
-  const zones = [...groupedBy(usable, ({ labels }) => labels[ZONE] ?? '').values()].map((zone) => {
+  const zones = [...Map.groupBy(usable, ({ labels }) => labels[ZONE] ?? '').values()].map((zone) => {
     const isTied = (node: ClusterNode): boolean => tied.has(node.labels[HOSTNAME]);
     return [...zone.filter(isTied), ...zone.filter((node) => !isTied(node))];
   });

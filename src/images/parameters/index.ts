@@ -1,11 +1,11 @@
 /** Checks the parameters of PostgreSQL, MySQL, MariaDB and Valkey as their servers do when they start. */
+import { distance as editDistance } from 'fastest-levenshtein';
 import { MASK } from '../../manifest/secrets/free-text';
 import type { Dialect, Objection } from './dialect';
 import { MARIADB, MYSQL } from './mysql';
 import { POSTGRESQL } from './postgresql';
 import { type Parameters, parametersOf, type Product, releasesWith } from './table';
 import { VALKEY } from './valkey';
-import { edits } from '../../manifest/nearest';
 import { versionOf } from '../reference';
 import { valueSince } from '../versions';
 
@@ -83,7 +83,7 @@ function unknownName(product: Product, parameters: Parameters, name: string): Pa
     return { name, text, advice: `remove it: it belongs to ${releases.join(', ')}`, effect: 'refused' };
   const candidates = [...parameters.keys()].filter(({ length }) => Math.abs(length - name.length) <= MAX_TYPOS);
   const dashed = name.replaceAll('_', '-');
-  const meant = parameters.has(dashed) ? dashed : candidates.find((each) => edits(name, each) <= MAX_TYPOS);
+  const meant = parameters.has(dashed) ? dashed : candidates.find((each) => editDistance(name, each) <= MAX_TYPOS);
   if (meant !== undefined) return { name, text, advice: `write ${meant}`, effect: 'refused' };
   return { name, text, advice: 'remove it, unless a plugin or a later patch of the server has it', effect: 'likely' };
 }

@@ -1,10 +1,10 @@
 /** Copies of the repository in temporary folders, in which apps can run without a trace in the working folder. */
 import { copyFileSync, lstatSync, mkdirSync, readlinkSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
+import { searchableText } from '../../manifest/text';
 import { declares, type Version } from './apps';
 import { type Base, git } from '../git/git';
 import type { Listing } from '../git/listings';
-import { searchableText } from '../units/file-content';
 
 /** The files of a version, with the contents of those that can declare an app. */
 export const versionOf = ({ names, bytesOf }: Listing): Version => ({

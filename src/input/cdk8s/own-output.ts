@@ -1,8 +1,8 @@
 /** Apps that choose the directory of their manifests in their code or their script. */
+import { searchableText } from '../../manifest/text';
 import { type App, hasManifests, packageIn } from './apps';
 import { sourcesIn } from './stale';
 import { diskFrom } from '../disk';
-import { searchableText } from '../units/file-content';
 import { joined } from '../units/paths';
 
 /** The property of `App` in each language. It captures the value if that is one string. */

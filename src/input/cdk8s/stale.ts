@@ -1,12 +1,11 @@
 /** Manifests that cdk8s synthesized before the last change of their app. */
 import { readdirSync, readFileSync, statSync } from 'fs';
 import { basename, posix } from 'path';
+import { searchableText } from '../../manifest/text';
 import { type App, appsIn, CONFIG, PACKAGE, synthesisCommand } from './apps';
 import { commandInFolder } from './synthesize';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { STALE_OUTPUT } from '../../manifest/findings';
-import { groupedBy } from '../../manifest/grouped';
-import { searchableText } from '../units/file-content';
 import { isBelow, withSlashes } from '../units/paths';
 import { once } from '../../manifest/once';
 import { unchangedSinceCommitOf } from '../git/unchanged-files';
@@ -23,7 +22,7 @@ export const isSource = (path: string): boolean => SOURCE.test(path) && !NO_PART
 
 /** @param paths the manifests that were read */
 export function staleOutputs(paths: readonly string[]): Diagnostic[] {
-  const byFolder = groupedBy(paths.map(withSlashes), (path) => posix.dirname(path));
+  const byFolder = Map.groupBy(paths.map(withSlashes), (path) => posix.dirname(path));
   const above = new Set(
     [...byFolder.keys()].flatMap((folder) => ['.', '..', '../..'].map((up) => posix.join(folder, up))),
   );

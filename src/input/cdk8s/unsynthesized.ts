@@ -1,11 +1,11 @@
 /** The cdk8s apps that a command would overlook, because it finds none of their manifests. */
+import { searchableText } from '../../manifest/text';
 import { type App, appsIn, declares, hasManifests, synthesisCommand } from './apps';
 import { hasOwnOutput } from './own-output';
 import { commandInFolder } from './synthesize';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { diskFrom, filesOn } from '../disk';
 import { type InputFile, SETTINGS_FILE } from '../files';
-import { searchableText } from '../units/file-content';
 import { notSynthesized } from '../units/left-out';
 import { withSlashes } from '../units/paths';
 

@@ -7,7 +7,6 @@ import { fileNotChecked, unreadFile } from './unread-files';
 import { relativePath, type Versions } from './versions';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
-import { groupedBy } from '../../manifest/grouped';
 import type { FileCoverage } from '../../plan';
 import type { NotChecked } from '../../plan/report';
 import { joined } from '../units/paths';
@@ -61,7 +60,7 @@ export function fileCoverage(
     return read.has(path) ? 'judged' : 'no input';
   };
   const followed = new Set(judged.flatMap(({ pair }) => groupsIn(pair).flatMap(objectsBehind)));
-  const entries = groupedBy(
+  const entries = Map.groupBy(
     open.map(({ entry }) => entry),
     ({ name, reason }) => JSON.stringify([name, reason]),
   );

@@ -4,7 +4,6 @@ import { declaredOf, type Group, inputsOf, relativeInputs, type RepositoryVersio
 import { groupsIn, type UnitPair } from './pairs';
 import { relativePath } from './versions';
 import { same } from '../../manifest/compare';
-import { groupedBy } from '../../manifest/grouped';
 import { kindAndName, type WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { variableSources } from '../gitops/flux-kustomization';
@@ -36,7 +35,7 @@ const usesFlux = perObject(({ files, units }: RepositoryVersion): boolean =>
 function referredObjects(group: Group | undefined): ReadonlyMap<string, readonly WrittenObject[]> {
   const objects = group?.units.flatMap((unit) => group.side.units.read(unit).read?.manifests.others ?? []) ?? [];
   const referred = objects.filter(({ kind }) => REFERRED.test(kind));
-  return groupedBy(referred, kindAndName);
+  return Map.groupBy(referred, kindAndName);
 }
 
 /** The names of the referred objects that are added, removed, or changed in more than their metadata. */

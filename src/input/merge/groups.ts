@@ -1,7 +1,6 @@
 /** The units of one version, grouped by what applies them: an Application with several sources has several. */
 import { relativePath, type Version } from './versions';
 import type { Applier } from '../../manifest/applier';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { identify } from '../../manifest/metadata';
 import { kindAndName } from '../../manifest/objects';
@@ -44,11 +43,11 @@ export const isGuess = ({ units: [unit] }: Group): boolean => unit.kind === 'cha
 export const isLoose = ({ units: [unit] }: Group): boolean => unit.kind === 'plain' && unit.declared === undefined;
 
 export function groupsOf(units: readonly Unit[], side: RepositoryVersion): Group[] {
-  const groups = [...groupedBy<Unit, Applier | Unit>(units, (unit) => unit.declared?.applier ?? unit).values()].map(
+  const groups = [...Map.groupBy<Applier | Unit, Unit>(units, (unit) => unit.declared?.applier ?? unit).values()].map(
     (each): Group => ({ key: unitKey(side, each[0]), units: each, side }),
   );
   // Files that are applied by hand can give one name to the objects of several clusters.
-  const byKey = [...groupedBy(groups, ({ key }) => key).values()];
+  const byKey = [...Map.groupBy(groups, ({ key }) => key).values()];
   return byKey.flatMap((same) => {
     if (same.length === 1) return same;
     return same.map((group) => {

@@ -1,5 +1,5 @@
 import { changedInputsOf, declaredOf, type Group } from './groups';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 
 /** Pairs the groups of units of the old version with the groups of the new version. */
 
@@ -52,8 +52,8 @@ const hasParent = (group: Group): boolean => declaredOf(group)?.applier.parent !
 /** Removed and added groups whose appliers have the same name, if that is unique among each. */
 function findNamesakes(removed: readonly Group[], added: readonly Group[]): { before: Group; after: Group }[] {
   const applierId = (group: Group) => declaredOf(group)?.id;
-  const removedById = groupedBy(removed, applierId);
-  return [...groupedBy(added, applierId)].flatMap(([id, successors]) => {
+  const removedById = Map.groupBy(removed, applierId);
+  return [...Map.groupBy(added, applierId)].flatMap(([id, successors]) => {
     const predecessors = removedById.get(id) ?? [];
     if (id === undefined || predecessors.length !== 1 || successors.length !== 1) return [];
     return { before: predecessors[0], after: successors[0] };

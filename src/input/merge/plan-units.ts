@@ -2,7 +2,6 @@
 import { type Compared, isJudged } from './compare';
 import { declaredOf, type Group, relativeName, rootName } from './groups';
 import { type ClusterOf, groupsIn } from './pairs';
-import { groupedBy } from '../../manifest/grouped';
 import { byCodePoint } from '../../manifest/text';
 import { pairedUnits } from '../../plan/units/pairs';
 import type { PlanUnit } from '../../plan/units/unit';
@@ -27,7 +26,7 @@ function distinctName(compared: Compared, namesakes: readonly Compared[]): strin
 function pairRenamed(units: readonly Partial<PlanUnit>[]): PlanUnit[] {
   // An object that leaves one cluster and enters another is not moved: its data stay behind.
   const clusters = new Set(units.flatMap(({ cluster }) => cluster ?? []));
-  const byCluster = groupedBy(units, ({ cluster }) => (clusters.size > 1 ? cluster : undefined));
+  const byCluster = Map.groupBy(units, ({ cluster }) => (clusters.size > 1 ? cluster : undefined));
   return [...byCluster.values()].flatMap((group) => {
     const removed = group.flatMap(({ name, before }) => (before ? { ...before, unit: name } : []));
     const added = group.flatMap(({ name, after }) => (after ? { ...after, unit: name } : []));
@@ -37,9 +36,9 @@ function pairRenamed(units: readonly Partial<PlanUnit>[]): PlanUnit[] {
 
 /** Units that several clusters have in the same form are planned once. */
 export function planUnits(compared: readonly Compared[], clusterOf: ClusterOf): PlanUnit[] {
-  const byContent = groupedBy(compared.filter(isJudged), (unit) => unit.content ?? unit);
+  const byContent = Map.groupBy(compared.filter(isJudged), (unit) => unit.content ?? unit);
   const distinct = [...byContent.values()].map(([first]) => first);
-  const byName = groupedBy(distinct, ownName);
+  const byName = Map.groupBy(distinct, ownName);
   const inBoth: PlanUnit[] = [];
   const inOne: Partial<PlanUnit>[] = [];
   for (const [unit, ...copies] of byContent.values()) {

@@ -4,7 +4,6 @@ import { changesIgnoredField, type Update } from './ignored-differences';
 import { groupsIn, type UnitPair } from './pairs';
 import { same } from '../../manifest/compare';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { type UnreadField, unreadFields } from '../gitops/fields';
 import { asNote, notEvaluated } from '../units/left-out';
 import { allObjects, kindAndName } from '../../manifest/objects';
@@ -31,7 +30,7 @@ export const mayRenderOtherwise = (group: Group): boolean => fieldsOf(group).som
 
 function updatesIn(before: UnitVersion | undefined, after: UnitVersion | undefined): Update[] {
   if (before === undefined || after === undefined) return [];
-  const oldObjects = groupedBy(allObjects(before.manifests), kindAndName);
+  const oldObjects = Map.groupBy(allObjects(before.manifests), kindAndName);
   return allObjects(after.manifests).flatMap((object) => {
     const old = oldObjects.get(kindAndName(object))?.find(({ namespace }) => namespace === object.namespace);
     return old === undefined ? [] : [[old.raw, object.raw] as const];
@@ -43,8 +42,8 @@ export function unreadFieldFindings(
   oldVersion: UnitVersion | undefined,
   newVersion: UnitVersion | undefined,
 ): Diagnostic[] {
-  const before = groupedBy(fieldsOf(pair.before), ({ key }) => key);
-  const after = groupedBy(fieldsOf(pair.after), ({ key }) => key);
+  const before = Map.groupBy(fieldsOf(pair.before), ({ key }) => key);
+  const after = Map.groupBy(fieldsOf(pair.after), ({ key }) => key);
   const values = (fields: readonly UnreadField[] = []) => fields.map(({ value }) => value);
   const declarations = groupsIn(pair).flatMap((group) => declaredOf(group) ?? []);
   const findings: Diagnostic[] = [];

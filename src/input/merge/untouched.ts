@@ -1,4 +1,4 @@
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
 import { type Group, inputsOf } from './groups';
@@ -54,5 +54,5 @@ const objectsByKind = perObject(({ units, side }: Group) => {
       const { read } = side.units.read(unit);
       return read === undefined ? [] : allObjects(inNamespace(read, unit.declared?.namespace).manifests);
     });
-  return groupedBy(objects, ({ kind }) => kind);
+  return Map.groupBy(objects, ({ kind }) => kind);
 });

@@ -1,12 +1,5 @@
 /** Tests on the text of a file, before it is parsed: a repository has many files that are not manifests. */
-import { decodeUtf8 } from '../../manifest/text';
 import { linear } from '../../manifest/linear';
-
-/** For a file that is not valid UTF-8, a text in which its words can be found. */
-export function searchableText(bytes: Uint8Array): string {
-  const decoded = decodeUtf8(bytes);
-  return 'text' in decoded ? decoded.text : Buffer.from(bytes).toString('latin1').replaceAll('\0', '');
-}
 
 /** The kind that is proved. A unit that does not mention it is not read. */
 export const SET = 'StatefulSet';

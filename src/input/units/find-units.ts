@@ -3,7 +3,6 @@ import { guessedUnits, type Layout, rootsOf, unitAt, unreferencedIn } from './la
 import { joined } from './paths';
 import type { ChartUnit, KustomizationUnit, Plain, Pointer, Rendered } from './unit';
 import { typed } from '../../manifest/api/typed';
-import { groupedBy } from '../../manifest/grouped';
 
 export interface Units {
   readonly rendered: readonly Rendered[];
@@ -54,7 +53,7 @@ export function findUnits(
     name: folder,
     folder,
   }));
-  const byFolder = groupedBy([...built, ...roots], ({ folder }) => folder);
+  const byFolder = Map.groupBy([...built, ...roots], ({ folder }) => folder);
   const taken = new Set([...pointed.flatMap((unit) => unit.files), ...applied]);
   const rest = manifests.filter((path) => !used.has(path) && !ofOwn.has(path) && !taken.has(path));
   const isUnreferenced = unreferencedIn(layout, repository);
@@ -76,7 +75,7 @@ export function findUnits(
 
 /** The units that are pointed at, and the units of the charts and environments that are not. */
 function chartUnits(pointed: readonly ChartUnit[], layout: Layout, chosen: readonly Chosen[]): ChartUnit[] {
-  const byFolder = groupedBy(pointed, ({ folder }) => folder);
+  const byFolder = Map.groupBy(pointed, ({ folder }) => folder);
   const usedValues = new Set(pointed.flatMap(({ values }) => values));
   return [...layout.charts.values()].flatMap((chart) => {
     const own = chart.isLibrary ? [] : (byFolder.get(chart.folder) ?? []);

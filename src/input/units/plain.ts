@@ -1,6 +1,5 @@
 import { posix } from 'path';
 import type { Plain } from './unit';
-import { groupedBy } from '../../manifest/grouped';
 import { type ManifestFile, readManifests } from '../../manifest/read';
 import { isWorkload } from '../../manifest/workloads';
 
@@ -41,7 +40,7 @@ function split(files: readonly string[], defined: Defined, folders: Folders): Pl
     isOne && direct.length > 0
       ? [{ kind: 'plain', name: folder, files: direct }]
       : direct.map((file) => ({ kind: 'plain', name: file, files: [file] }));
-  const inside = groupedBy(below, (file) => posix.relative(folder, file).split('/')[0]);
+  const inside = Map.groupBy(below, (file) => posix.relative(folder, file).split('/')[0]);
   return [...here, ...[...inside.values()].flatMap((each) => split(each, defined, folders))];
 }
 

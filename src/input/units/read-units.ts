@@ -13,7 +13,6 @@ import { findSyntaxErrors } from './syntax-errors';
 import { isSyntaxError } from './yaml-objects';
 import type { Plain, ReadUnit, Rendered, Unit, UnitResult } from './unit';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { type ManifestFile, readManifests } from '../../manifest/read';
 import type { Aside } from '../../prove/report';
 import { NO_FETCH } from '../fetch';
@@ -69,12 +68,12 @@ function distinct<U extends Rendered | Plain>(units: readonly U[]): U[] {
       unit,
       variableSources(declared).length > 0 && [variableSources(declared), clusterOf(declared!.parent)],
     ]);
-  return withDistinctNames([...groupedBy(units, wayOf).values()].map(([first]) => first));
+  return withDistinctNames([...Map.groupBy(units, wayOf).values()].map(([first]) => first));
 }
 
 function withDistinctNames<U extends Unit>(units: readonly U[]): U[] {
   const renamed = (all: readonly U[], suffixOf: (unit: U) => string): U[] => {
-    const byName = groupedBy(all, ({ name }) => name);
+    const byName = Map.groupBy(all, ({ name }) => name);
     return all.map((unit) => {
       if (byName.get(unit.name)!.length === 1 || unit.declared === undefined) return unit;
       return { ...unit, name: `${unit.name} + ${suffixOf(unit)}` };

@@ -1,7 +1,7 @@
 /** Access to one version of a repository: its files, fetched content beside them, and the programs that render. */
 import { createHash } from 'crypto';
 import { posix } from 'path';
-import { searchableText } from './file-content';
+import { searchableText } from '../../manifest/text';
 import type { JsonObject } from '../../manifest/json';
 import { type Kustomization, KUSTOMIZATION_FILES, kustomizationIn } from '../kustomize/kustomization';
 import { isBelow, joined } from './paths';

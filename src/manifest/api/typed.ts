@@ -44,7 +44,7 @@ function structCheck(struct: string): StructCheck {
     shapes.set(field.name, shape);
     if (isRequired(struct, field)) required.set(field.name, shape);
   }
-  const check = { shapes, required, results: new WeakMap() };
+  const check = { shapes, required, results: new WeakMap<JsonObject, JsonObject>() };
   checks.set(struct, check);
   return check;
 }

@@ -6,7 +6,6 @@ import { DELETIONS_POLICY, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from
 import { hasKnownMessages, rejectionOfBinding, rejectionOfPolicy } from './validity';
 import { typed } from '../api/typed';
 import type { StringMap } from '../api/types';
-import { groupedBy } from '../grouped';
 import { isObject, type Json, type JsonObject, objectOrEmpty } from '../json';
 import { annotationOf, labelsOf } from '../metadata';
 import type { WrittenObject } from '../objects';
@@ -107,7 +106,7 @@ export const guardPoliciesIn = perObject(
 );
 
 const bindingsByJob = perObject((objects: readonly WrittenObject[]) =>
-  groupedBy(guardBindingsIn(objects), ({ job }) => job),
+  Map.groupBy(guardBindingsIn(objects), ({ job }) => job),
 );
 
 export const isInForce = perObject(
@@ -223,7 +222,7 @@ export const isMarker = (object: WrittenObject): boolean =>
 
 /** The markers that are not released, by their namespace. */
 export const markersIn = perObject((objects: readonly WrittenObject[]) =>
-  groupedBy(
+  Map.groupBy(
     objects.filter((object) => isMarker(object) && !isReleased(object)),
     ({ namespace }) => namespace,
   ),

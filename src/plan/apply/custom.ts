@@ -4,7 +4,6 @@ import { causeOf, type FieldError } from '../../admission/field';
 import { minorOf, profileOf } from '../../admission/profile';
 import { typed } from '../../manifest/api/typed';
 import type { CustomResourceDefinitionSpec } from '../../manifest/api/types';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { WrittenObject } from '../../manifest/objects';
 import type { PlanError } from '../report';
@@ -27,7 +26,7 @@ export type Definitions = (group: string) => readonly WrittenObject[];
 /** The definitions among the objects come first. */
 export function definitionsIn(objects: readonly WrittenObject[], elsewhere: Definitions = () => []): Definitions {
   const found = new Map<string, readonly WrittenObject[]>();
-  const definitions = groupedBy(objects.filter(isDefinition), definedGroup);
+  const definitions = Map.groupBy(objects.filter(isDefinition), definedGroup);
   return (group) => {
     const all = found.get(group) ?? [
       ...(definitions.get(group) ?? []),

@@ -1,6 +1,5 @@
 /** Finds other objects of a unit without parsing them. */
 import { type Applied, latestOf } from './applied';
-import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { isOwn } from '../../manifest/registered';
@@ -13,7 +12,7 @@ export const CUSTOM = '';
 const kindOf = (object: WrittenObject): string => (isOwn(object) ? object.kind : CUSTOM);
 
 const byKind = perObject((results: Results) =>
-  groupedBy(results, (applied) => `${kindOf(latestOf(applied))} ${latestOf(applied).namespace}`),
+  Map.groupBy(results, (applied) => `${kindOf(latestOf(applied))} ${latestOf(applied).namespace}`),
 );
 
 const changedByKind = perObject((results: Results) => byKind(results.filter(({ outcome }) => outcome !== 'unchanged')));

@@ -1,6 +1,5 @@
 /** Finds the old version of each new object. */
 import { identityOf } from './applied';
-import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 
 /**
@@ -16,8 +15,8 @@ export function partnersOf(
     const taken = new Set(partners.values());
     const free = oldObjects.filter((object) => !taken.has(object));
     const unpaired = newObjects.filter((object) => !partners.has(object));
-    const freeByKey = groupedBy(free, keyOf);
-    for (const [key, alike] of groupedBy(unpaired, keyOf)) {
+    const freeByKey = Map.groupBy(free, keyOf);
+    for (const [key, alike] of Map.groupBy(unpaired, keyOf)) {
       const candidates = freeByKey.get(key) ?? [];
       candidates.slice(0, alike.length).forEach((before, index) => partners.set(alike[index], before));
     }

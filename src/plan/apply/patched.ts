@@ -3,7 +3,6 @@
  * util/strategicpatch/patch.go:StrategicMergePatch).
  */
 import { type FieldPatch, type ItemPatch, type ListPatch, mergeKeyValue, type ObjectPatch } from './patch';
-import { groupedBy } from '../../manifest/grouped';
 import { deepMerge, isObject, type Json, type JsonObject } from '../../manifest/json';
 
 export function applyPatch(live: JsonObject, { fields, retained }: ObjectPatch): JsonObject {
@@ -78,7 +77,7 @@ function inOrder(list: readonly Json[], live: readonly Json[], order: readonly J
     const position = liveKeys.indexOf(keyOf(first));
     return position >= 0 && position < liveKeys.indexOf(keyOf(second));
   };
-  const [byKey, ordered] = [groupedBy(list, keyOf), new Set(order)];
+  const [byKey, ordered] = [Map.groupBy(list, keyOf), new Set(order)];
   const inManifest = [...ordered].flatMap((key) => byKey.get(key) ?? []);
   const onlyLive = list.filter((item) => !ordered.has(keyOf(item)));
   const merged: Json[] = [];

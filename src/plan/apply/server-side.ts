@@ -3,7 +3,6 @@
  * The tool's field manager owns the fields of the old manifest, and loses those that the new one lacks. All others
  * stay: the defaults, which have no manager, and the fields of controllers, such as the volume of a claim.
  */
-import { groupedBy } from '../../manifest/grouped';
 import { isObject, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { PlanError } from '../report';
 import { type Merging, mergingOf } from './merge-keys';
@@ -80,7 +79,7 @@ export function duplicateErrors(value: Json | undefined, struct: string, path = 
       errors.push(...duplicateErrors(inner, innerStruct, field));
       continue;
     }
-    for (const [key, items] of groupedBy(inner, (item) => itemKey(item, mergeKey))) {
+    for (const [key, items] of Map.groupBy(inner, (item) => itemKey(item, mergeKey))) {
       if (items.length > 1) errors.push({ field, reason: DUPLICATE_KEY, message: `duplicate entries for key ${key}` });
       errors.push(...duplicateErrors(items[0], innerStruct, field + key));
     }

@@ -1,7 +1,6 @@
 /** The objects of the cluster before and after a change, with the API server's defaults, as input for the prover. */
 import { type Applied, inEffect } from './applied';
 import { admitted, type ApiServer } from '../../admission/admitted';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import { listOf } from '../../manifest/kinds';
 import { NO_OBJECTS } from '../../manifest/nearby';
@@ -37,7 +36,7 @@ export const withDefaults = <T>(manifest: WrittenObject, stored: JsonObject): Ma
 });
 
 function manifestsOf(objects: readonly ClusterObject[], server: ApiServer): Manifests {
-  const lists = groupedBy(objects, ({ manifest }) => listOf(manifest.apiVersion, manifest.kind) ?? 'others');
+  const lists = Map.groupBy(objects, ({ manifest }) => listOf(manifest.apiVersion, manifest.kind) ?? 'others');
   const asWritten = (list: keyof Manifests) => (lists.get(list) ?? []).map(({ manifest }) => manifest);
   const asStored = <T>(list: keyof Manifests) =>
     (lists.get(list) ?? []).flatMap(({ manifest, stored }) => (stored ? withDefaults<T>(manifest, stored) : []));

@@ -2,7 +2,6 @@
  * The cluster of a plan, before and after the merge: the objects of all units once their tools have applied and
  * pruned, the objects of the units that the change does not touch, and the Secrets that operators make of them.
  */
-import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { isOwn } from '../../manifest/registered';
 import { SECRET_MAKERS, secretsMadeBy } from '../../prove/rules/made-secrets';
@@ -64,11 +63,11 @@ const isDeleted = ({ applied, sync }: Entry): boolean =>
 export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouched): (unit: PlanUnit) => LiveCluster {
   const entries = units.flatMap((synced) => synced.sync.results.map((applied): Entry => ({ ...synced, applied })));
   const scopeOf = ({ applied }: Entry) => scopeKey(latestOf(applied).kind, latestOf(applied).namespace);
-  const byScope = groupedBy(entries, scopeOf);
-  const byName = groupedBy(entries, (entry) => `${scopeOf(entry)} ${latestOf(entry.applied).name}`);
+  const byScope = Map.groupBy(entries, scopeOf);
+  const byName = Map.groupBy(entries, (entry) => `${scopeOf(entry)} ${latestOf(entry.applied).name}`);
   const changedEntries = entries.filter(({ applied }) => applied.outcome !== 'unchanged');
-  const changedByScope = groupedBy(changedEntries, scopeOf);
-  const byKind = groupedBy(entries, ({ applied }) => latestOf(applied).kind);
+  const changedByScope = Map.groupBy(changedEntries, scopeOf);
+  const byKind = Map.groupBy(entries, ({ applied }) => latestOf(applied).kind);
   const customEntries = entries.filter(({ applied }) => !isOwn(latestOf(applied)));
   const untouchedIn = (kind: string, namespace: string | undefined, word: string) =>
     untouched(kind, word).filter(

@@ -1,5 +1,4 @@
 /** The workload that goes on in the place of a removed one: another kind, another name, or another namespace. */
-import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { allContainers, podSpec } from '../../manifest/workloads';
@@ -18,8 +17,8 @@ function imagesOf({ raw }: WrittenObject): string {
 const createdIn = perObject((workloads: readonly Applied[]) => {
   const created = workloads.filter(({ outcome }) => outcome === 'created');
   return {
-    byName: groupedBy(created, (applied) => applied.after!.name),
-    byImages: groupedBy(created, (applied) => imagesOf(latestOf(applied))),
+    byName: Map.groupBy(created, (applied) => applied.after!.name),
+    byImages: Map.groupBy(created, (applied) => imagesOf(latestOf(applied))),
   };
 });
 

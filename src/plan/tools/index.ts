@@ -7,7 +7,6 @@ import { controllerOf, decide, type Decision } from './table';
 import { failureOf, type ForcedRecreation, forcedRecreationOf, type Mark, markFor } from './update';
 import { type Applier, isSuspended } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { identify } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
@@ -166,7 +165,7 @@ function suspensionOf(applier: Applier | undefined): Mark | undefined {
 export function latestIn(units: readonly Appliers[]): Latest {
   const keyOf = ({ object }: Applier): string => JSON.stringify(identify(object));
   const byKey = once(() =>
-    groupedBy(
+    Map.groupBy(
       units.flatMap((unit) => (unit.after ? applierChain(unit.after) : [])),
       keyOf,
     ),

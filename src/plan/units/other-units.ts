@@ -6,7 +6,7 @@ import { identityOf } from '../apply/applied';
 import type { FindClass } from '../apply/bound-claims';
 import { latestIn, type Repository } from '../tools';
 import type { PlanUnit } from './unit';
-import { groupedBy, groupedByAll } from '../../manifest/grouped';
+import { groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 import { readContinuousUpload, readUpload, type Upload, uploadsIn } from '../../prove/rules/uploads';
@@ -43,7 +43,7 @@ function addedObjects({ before, after }: PlanUnit): string[] {
 
 function indexByKind(units: readonly PlanUnit[], version: 'before' | 'after') {
   const entries = units.flatMap((unit) => allObjects(unit[version].manifests).map((object) => ({ unit, object })));
-  return groupedBy(entries, ({ object }) => object.kind);
+  return Map.groupBy(entries, ({ object }) => object.kind);
 }
 
 /** Such as `HelmRelease db`, for the appliers of the units, and the parents of the old ones. */

@@ -10,7 +10,6 @@ import { type Ground, nameOfPlace, type Place, placeOf, placesIn } from '../../e
 import { limitOf, limitsByPlace } from '../../environment/outages/limit';
 import { ZONE, ZONE_KEYS } from '../../environment/profile';
 import type { Placement } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { isDatabase } from '../../subject/database';
@@ -45,7 +44,7 @@ const podsOn = (nodes: readonly ClusterNode[], { name, start }: Subject, place: 
   nodes.map((node, index) => ({ name: `${name}-${start + index}`, node: node.name, place: nameOfPlace(place, node) }));
 
 function describePlacement({ pods }: Placement, place: Place): string {
-  const groups = [...groupedBy(pods, (pod) => pod.place)].sort(([, a], [, b]) => b.length - a.length);
+  const groups = [...Map.groupBy(pods, (pod) => pod.place)].sort(([, a], [, b]) => b.length - a.length);
   const shown = groups.slice(0, MOST_NAMED).map(([at, own]) => {
     const names = own.length > MOST_NAMED ? plural(own.length, 'pod') : inProse(own.map(({ name }) => name));
     return `${names} ${place === 'node' ? 'on' : 'in'} ${at}`;

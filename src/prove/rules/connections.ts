@@ -5,7 +5,7 @@ import type { ManifestObject, Service } from '../../manifest/objects';
 import type { PodContext } from '../../subject/names/environment';
 import { settingsOf } from '../../subject/settings';
 import { linear } from '../../manifest/linear';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { perObject } from '../../manifest/per-object';
 
 /** A command line with an empty key, or the value of a variable. */
@@ -73,10 +73,10 @@ const NO_DESTINATION = /ALLOWED|TRUSTED|NO_PROXY|ORIGINS/i;
 export function addressesUsed(texts: readonly Text[]): Address[] {
   if (texts.some(({ text }) => MAKES_CERTIFICATES.test(text))) return [];
   const used = inUse(texts).filter(({ key }) => !NO_DESTINATION.test(key));
-  const byKey = groupedBy(used, ({ key }) => key);
+  const byKey = Map.groupBy(used, ({ key }) => key);
   const portsOf = perObject((text: Text) => portsIn([text]));
   const commands = (byKey.get('') ?? []).filter((each) => !each.text.includes(':') && portsOf(each).length > 0);
-  const byWord = groupedBy(
+  const byWord = Map.groupBy(
     commands.flatMap((command) =>
       unique(command.text.match(/[a-z][a-z\d.-]*/g) ?? []).map((word) => ({ word, command })),
     ),

@@ -5,7 +5,6 @@ import { othersSelected } from './workloads';
 import { plural } from '../../base/format';
 import { repositoryOf } from '../../images/reference';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, PodDisruptionBudget, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -69,7 +68,7 @@ const clusterKey = ({ object: { spec } }: ManifestObject<StatefulSet>): string =
   `${spec.serviceName} ${repositoryOf(spec.template.spec.containers[0]?.image ?? '')}`;
 
 const singlePodSets = perObject(({ statefulSets }: Manifests) =>
-  groupedBy(
+  Map.groupBy(
     statefulSets.filter(({ object }) => object.spec.replicas === 1),
     clusterKey,
   ),

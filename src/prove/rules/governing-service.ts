@@ -6,7 +6,6 @@ import { ifRunning } from './running-set';
 import { othersSelected } from './workloads';
 import { engineOf } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { annotationOf, labelsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, Service } from '../../manifest/objects';
@@ -46,7 +45,7 @@ export const governingService: StaticRule = {
 
 const REASON = 'only a headless Service that selects the pods gives each of them a DNS name';
 
-const servicesByName = perObject(({ services }: Manifests) => groupedBy(services, ({ name }) => name));
+const servicesByName = perObject(({ services }: Manifests) => Map.groupBy(services, ({ name }) => name));
 
 /** The headless Service that is evidently meant. Several have other purposes, such as gossip. */
 function governing(subject: Subject, manifests: Manifests): Found | undefined {
@@ -209,7 +208,7 @@ function unselected(subject: Subject, service: Found, manifests: Manifests): Dia
 const families = perObject(
   ({ statefulSets }: Manifests) =>
     new Map(
-      [...groupedBy(statefulSets, ({ object }) => object.spec.serviceName ?? '')].map(([service, sets]) => [
+      [...Map.groupBy(statefulSets, ({ object }) => object.spec.serviceName ?? '')].map(([service, sets]) => [
         service,
         new Set(sets.map(({ name }) => name)),
       ]),

@@ -1,14 +1,14 @@
+import { distance as editDistance } from 'fastest-levenshtein';
 import { configsNamedBy } from './config-values';
 import { makerOfSecret } from './made-secrets';
 import { found, POD, podOf, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { objectOrEmpty } from '../../manifest/json';
 import { annotationsOf, metadataOf } from '../../manifest/metadata';
 import { nearby, ofKind } from '../../manifest/nearby';
-import { edits, meant } from '../../manifest/nearest';
+import { meant } from '../../manifest/nearest';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { podSpec } from '../../manifest/workloads';
@@ -50,7 +50,7 @@ const isMadeLater = ({ namespace }: Pods, manifests: Manifests, { kind, name }: 
   );
 
 const configsByName = perObject((manifests: Manifests) =>
-  groupedBy([...configs.ConfigMap(manifests), ...configs.Secret(manifests)], ({ kind, name }) => `${kind}/${name}`),
+  Map.groupBy([...configs.ConfigMap(manifests), ...configs.Secret(manifests)], ({ kind, name }) => `${kind}/${name}`),
 );
 
 /** Annotations of controllers that copy an object to other namespaces. */
@@ -103,7 +103,7 @@ const misspeltConfigs = (subject: Pods, manifests: Manifests): Diagnostic[] =>
       name,
       given.filter((each) => !specText(near).includes(JSON.stringify(each))),
     );
-    if (similar === undefined || edits(name, similar) > similar.length / 3) return [];
+    if (similar === undefined || editDistance(name, similar) > similar.length / 3) return [];
     if (isMadeLater(subject, manifests, { kind, name })) return [];
     return [
       found(id, subject, POD, {

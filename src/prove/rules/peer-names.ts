@@ -6,7 +6,6 @@ import type { StaticRule } from './rule';
 import { READY_ORDINAL_0 } from '../../cluster/problem';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
-import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import type { UnresolvedName } from '../../subject/names';
 
@@ -99,7 +98,7 @@ function byAddress(subject: Subject, manifests: Manifests): Diagnostic[] {
 
 const unresolved = (subject: Subject): Diagnostic[] =>
   [
-    ...groupedBy(
+    ...Map.groupBy(
       subject.names.unresolved.filter((name) => !isOwnName(subject, name)),
       ({ why, set, isBelow }) => `${why} ${set} ${isBelow}`,
     ).values(),

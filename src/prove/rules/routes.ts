@@ -4,7 +4,6 @@ import { makerOfSecret, templatedValues } from './made-secrets';
 import { commandLine } from '../../images/container';
 import { typed } from '../../manifest/api/typed';
 import type { Container, ServiceSpec, StringMap } from '../../manifest/api/types';
-import { groupedBy } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -31,7 +30,7 @@ export interface Network {
 const podsByLabels = perObject((near: Manifests) => labelIndex(podTemplates(near), ({ labels }) => labels));
 
 export const networkOf = perObject((manifests: Manifests): Network => {
-  const objects = groupedBy(
+  const objects = Map.groupBy(
     [...manifests.services, ...manifests.others],
     ({ kind, namespace, name }) => `${kind} ${namespace} ${name}`,
   );

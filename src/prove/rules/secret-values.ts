@@ -1,7 +1,6 @@
 import { containersOf, workloadTitle } from './pods';
 import { workloadRule } from './rule';
 import { typed } from '../../manifest/api/typed';
-import { groupedBy } from '../../manifest/grouped';
 import { configNamed } from '../../subject/names/configs';
 import { variablesFromSecrets } from '../../subject/settings';
 
@@ -19,7 +18,7 @@ export const secretValues = workloadRule({
     const broken = containersOf(subject)
       .flatMap(({ container }) => variablesFromSecrets(container, { set: subject.manifest, manifests }))
       .filter(({ value }) => ENDS_WITH_BREAK.test(value));
-    return [...groupedBy(broken, ({ secret, key }) => `${secret}/${key}`).values()].map(([{ name, secret, key }]) => {
+    return [...Map.groupBy(broken, ({ secret, key }) => `${secret}/${key}`).values()].map(([{ name, secret, key }]) => {
       const { raw, at } = configNamed(manifests, subject.namespace, 'Secret', secret)!;
       const isText = typed(raw, 'Secret').stringData?.[key] !== undefined;
       return {

@@ -1,7 +1,6 @@
 import { maxReplicas } from './pods';
 import type { StaticRule } from './rule';
 import { typed } from '../../manifest/api/typed';
-import { groupedBy } from '../../manifest/grouped';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -15,7 +14,7 @@ const EVICTS = ['', 'Auto', 'Recreate', 'InPlaceOrRecreate'];
 const MIN_REPLICAS = 2;
 
 const autoscalersByTarget = perObject(({ others }: Manifests) =>
-  groupedBy(
+  Map.groupBy(
     others.filter(
       ({ apiVersion, kind }) => kind === 'VerticalPodAutoscaler' && apiVersion.startsWith('autoscaling.k8s.io/'),
     ),

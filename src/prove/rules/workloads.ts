@@ -2,7 +2,6 @@ import { podLabels } from './pods';
 import type { Labels } from './pods';
 import { typed } from '../../manifest/api/typed';
 import type { LabelSelector } from '../../manifest/api/types';
-import { groupedBy } from '../../manifest/grouped';
 import { objectOrEmpty } from '../../manifest/json';
 import { annotationOf, controllingOwner, labelsOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
@@ -50,7 +49,7 @@ const selectedIn = perObject((near: Manifests) => labelIndex(workloadsIn(near), 
 const adoptersIn = perObject((near: Manifests) => selectorIndex(workloadsIn(near), ({ adopts }) => adopts));
 /** Pods by the part of their names before the last dash, which is the name of a set that would adopt them. */
 const podsIn = perObject((near: Manifests) =>
-  groupedBy(
+  Map.groupBy(
     workloadsIn(near).filter(({ kind }) => kind === 'Pod'),
     ({ name }) => name.slice(0, Math.max(0, name.lastIndexOf('-'))),
   ),

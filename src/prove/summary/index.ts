@@ -2,7 +2,6 @@
 import { type Clause, clausesFor } from './clauses';
 import { limitsOf } from './limits';
 import { switchedOff } from './switched-off';
-import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import type { RunQuery } from '../question';
 import { SCENARIOS } from '../question/scenarios';
@@ -17,7 +16,7 @@ export function summaryOf(
   stated: readonly Statement[] = [],
 ): Summary {
   const { notPromised } = internal!;
-  const byGuarantee = groupedBy(cells, ({ guarantee }) => guarantee);
+  const byGuarantee = Map.groupBy(cells, ({ guarantee }) => guarantee);
   const cellsOf = (guarantee: string): readonly Cell[] => byGuarantee.get(guarantee) ?? [];
   const isDeletionExplored = cellsOf('storage/kept').some(({ scenario }) => scenario === 'delete');
   return {

@@ -2,7 +2,6 @@
 import { DRAINS, exceptionOf, SCALE_DOWNS, UPDATES } from '../caveats/events';
 import { orderGuardIn } from '../../cluster/order-guard';
 import { READY_PEERS, remembersPeers } from '../../cluster/problem';
-import { groupedBy } from '../../manifest/grouped';
 import type { Subject } from '../../subject';
 import { overlooksPartition } from '../question/guarantees/availability';
 import { ORDER_UPDATE } from '../question/guarantees/order';
@@ -26,7 +25,7 @@ export const isLimit = (cell: Cell): cell is RefutedCell =>
 export function limitsOf(subject: Subject, cells: readonly Cell[]): Statement[] {
   const statements = cells.filter(isLimit).map((cell) => describeLimit(subject, cell, occasionOf(cell)));
   // Sorted, so that the order of the scenarios is in no snapshot.
-  return [...groupedBy(statements, ({ text }) => text).values()]
+  return [...Map.groupBy(statements, ({ text }) => text).values()]
     .map(([first]) => first)
     .sort((a, b) => (a.text < b.text ? 1 : -1));
 }

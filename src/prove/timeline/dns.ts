@@ -3,7 +3,6 @@ import { type Fields, type Scene, slotsOf } from './scene';
 import { podLabelsOf } from '../../admission/derived-objects';
 import * as f from '../../cluster/fields';
 import type { LabelSelector } from '../../manifest/api/types';
-import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
 import type { ManifestObject, Service } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -57,7 +56,7 @@ const wantedOfAll = ({
 /** Built once for the Services of a namespace: a repository may have thousands that do not concern a set. */
 const indexOf = perObject((services: readonly ServiceObject[]) => ({
   places: new Map(services.map((service, place) => [service, place])),
-  byName: groupedBy(services, ({ name }) => name),
+  byName: Map.groupBy(services, ({ name }) => name),
   selecting: selectorIndex(services, wantedOfAll),
 }));
 

@@ -4,7 +4,7 @@
  */
 import type { Location, Sentence } from '../../manifest/diagnostic';
 import { LEFT_OUT } from '../../manifest/findings';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import type { Affected, Plan } from '../../plan/report';
 import { affectedBy, failsRun, isSerious } from '../../plan/report';
 import type { Counterexample, Report } from '../../prove/report';
@@ -58,7 +58,7 @@ export function alertsOf(report: Report, { failOn = 'avoidable' }: Pick<TextOpti
     ...[...suggestions, ...accepted].map((finding) => ({ set, finding, isFailure: false })),
   ]);
   // Each place gets its finding once, however many overlays use the file.
-  const atPlaces = groupedBy(ofSets, ({ set, finding, isFailure }) =>
+  const atPlaces = Map.groupBy(ofSets, ({ set, finding, isFailure }) =>
     JSON.stringify([finding.diagnostic.where ?? set.where, wordsOf(set, finding), isFailure, finding.accepted]),
   );
   const undecided = answers.flatMap(({ set, outcome }) =>

@@ -2,7 +2,6 @@
  * JUnit's XML, as GitLab, Jenkins, Azure DevOps and others read it: a suite for each set, a case for each guarantee.
  */
 import { editedAt } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import type { Detail, Plan } from '../../plan/report';
 import { affectedBy } from '../../plan/report';
 import type { Report } from '../../prove/report';
@@ -35,7 +34,7 @@ export function junit(report: Report, { failOn = 'avoidable', source = () => und
   const shown = harmless(report);
   const besides = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
   const members = sameSets(shown.sets, failOn).flatMap((answer) => answer.members);
-  const suites = groupedBy(members, (member) => `${nameOf(member.set)} ${failureOf(member)}`);
+  const suites = Map.groupBy(members, (member) => `${nameOf(member.set)} ${failureOf(member)}`);
   return xml([
     ...(besides.length === 0 ? [] : [{ name: 'manifests', cases: failuresOf(besides, source) }]),
     ...[...suites.values()].map(([first]) => ({ name: nameOf(first.set), cases: casesOf(first, source) })),
@@ -44,7 +43,7 @@ export function junit(report: Report, { failOn = 'avoidable', source = () => und
 
 /** One case for each rule, because dashboards take cases of the same name for one. */
 const failuresOf = (findings: readonly Finding[], source: Source): Case[] =>
-  [...groupedBy(findings, ({ diagnostic: { rule } }) => rule)].map(([name, all]) => {
+  [...Map.groupBy(findings, ({ diagnostic: { rule } }) => rule)].map(([name, all]) => {
     const [{ message, where }] = all.map(({ diagnostic }) => diagnostic);
     const text = all.flatMap((finding) => failure(finding, [], { source, palette: PLAIN })).join('\n');
     return { name, ...where, outcome: 'failure', message, text };

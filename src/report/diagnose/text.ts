@@ -18,7 +18,6 @@ import { PLAIN, type Palette } from '../format/palette';
 import { harmless, join } from '../format/safe';
 import { exitColour } from '../format/text-options';
 import { warning } from '../prove/finding';
-import { groupedBy } from '../../manifest/grouped';
 
 /** The width of the first column of a set. Labels below are shorter, so that commands have room. */
 const COLUMN = 8;
@@ -156,7 +155,7 @@ function countsText(title: string, entries: readonly Entry[]): string {
 
 /** A database counts once, with the worst state of its set, Deployments and Jobs. */
 function withStatesOfParts({ sets, workloads }: Diagnosis): Entry[] {
-  const parts = groupedBy(workloads, ({ namespace, partOf = '' }) => `${namespace}/${partOf}`);
+  const parts = Map.groupBy(workloads, ({ namespace, partOf = '' }) => `${namespace}/${partOf}`);
   return sets.map((set) => worstFirst([set, ...(parts.get(`${set.namespace}/${set.name}`) ?? [])])[0]);
 }
 

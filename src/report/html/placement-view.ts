@@ -2,7 +2,6 @@
 import type { LaneState, Moment, RunView } from './view';
 import { plural } from '../../base/format';
 import type { Placement } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 
 const MOST_LANES = 6;
 const MOST_NAMED = 4;
@@ -11,7 +10,7 @@ const namesOf = (pods: Placement['pods']): string =>
   pods.length > MOST_NAMED ? plural(pods.length, 'pod') : pods.map(({ name }) => name).join(' ');
 
 export function placementView({ lost, pods }: Placement): RunView {
-  const all = [...groupedBy(pods, ({ place }) => place)].sort(([a], [b]) => Number(b === lost) - Number(a === lost));
+  const all = [...Map.groupBy(pods, ({ place }) => place)].sort(([a], [b]) => Number(b === lost) - Number(a === lost));
   const rest = all.slice(MOST_LANES - 1).flatMap(([, own]) => own);
   const places = all.length > MOST_LANES ? [...all.slice(0, MOST_LANES - 1), ['elsewhere', rest] as const] : all;
   const placed = places.map(([, own]): LaneState => ({ look: 'good', word: namesOf(own) }));

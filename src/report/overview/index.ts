@@ -9,7 +9,7 @@ import { type Fact, factsOfObject, titleOf } from './objects';
 import { findLosses } from '../../prove/losses';
 import { LOSSES, lossText } from '../../prove/losses/table';
 import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { Manifests, WrittenObject } from '../../manifest/objects';
 import { allContainers, podSpec } from '../../manifest/workloads';
@@ -23,7 +23,7 @@ export function overviewText(sets: readonly Subject[], manifests: Manifests): st
   const databases = sets.filter((set) => databaseOf(set)?.properties !== undefined);
   const written: WrittenObject[] = databases.map(({ manifest }) => manifest);
   const objects = Object.values<readonly WrittenObject[]>({ ...manifests }).flat();
-  const byOwner = groupedBy(
+  const byOwner = Map.groupBy(
     objects.filter((object) => !written.includes(object)),
     ownerAmong(written),
   );

@@ -1,5 +1,4 @@
 /** Says what a merge does, from the rows of its plan. It never says what does not happen. */
-import { groupedBy } from '../../manifest/grouped';
 import { WORKLOAD_KINDS } from '../../manifest/workloads';
 import { type Affected, affectedBy, type Consequence, type Headline, type Plan } from '../../plan/report';
 import { counted } from '../format/layout';
@@ -29,10 +28,10 @@ function nounOf({ kind = 'StatefulSet', internal }: Affected): string {
 
 /** Such as `1 database restarts, 2 workloads are created`. Undefined if no object that was checked changes. */
 export function effectsText(plan: Plan): string | undefined {
-  const byVerb = groupedBy(affectedBy(plan), ({ consequences }) => VERBS.find(([fits]) => consequences.some(fits)));
+  const byVerb = Map.groupBy(affectedBy(plan), ({ consequences }) => VERBS.find(([fits]) => consequences.some(fits)));
   const effects = VERBS.flatMap((verb) => {
     const [, one, several] = verb;
-    const byNoun = groupedBy(byVerb.get(verb) ?? [], nounOf);
+    const byNoun = Map.groupBy(byVerb.get(verb) ?? [], nounOf);
     return [...byNoun].map(([noun, { length }]) => counted(length, `${noun} ${one}`, `${noun}s ${several}`));
   });
   if (effects.length > 0) return effects.join(', ');

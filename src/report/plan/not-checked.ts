@@ -1,5 +1,4 @@
 /** The lines of a plan that name what it did not check. */
-import { groupedBy } from '../../manifest/grouped';
 import type { NotChecked, ObjectPlan, Plan } from '../../plan/report';
 import { counted } from '../format/layout';
 
@@ -39,7 +38,7 @@ export function notCheckedLines({ objects, notChecked = [], diagnostics }: Plan)
   if (above.length > 0) lines.push(`Not checked: ${namesOf(above)}: see above.`);
   return [
     ...lines,
-    ...[...groupedBy(explained, ({ reason, advice }) => JSON.stringify([reason, advice])).values()].map(
+    ...[...Map.groupBy(explained, ({ reason, advice }) => JSON.stringify([reason, advice])).values()].map(
       (same) => `Not checked: ${namesOf(same)}, because ${same[0].reason}; ${same[0].advice}.`,
     ),
   ];

@@ -1,7 +1,6 @@
 /** The rows that all outputs of a plan show. */
 import { labelText } from './labels';
 import { namespaceOption } from '../../advice/kubectl';
-import { groupedBy } from '../../manifest/grouped';
 import type { Affected, Detail } from '../../plan/report';
 
 /** An object has a row of its own for what comes after the steps that replace a refused change. */
@@ -15,7 +14,7 @@ export const momentsOf = (affected: readonly Affected[]): Affected[] =>
 /** The same change in several units, such as the overlays of three environments, has one row. */
 export function rowsOf(affected: readonly Affected[]): Affected[] {
   const seen = new Map<string, number>();
-  const groups = groupedBy(momentsOf(affected), (each) => {
+  const groups = Map.groupBy(momentsOf(affected), (each) => {
     const change = changeOf(each);
     // Equal changes of several objects in one unit are not the same change.
     const inUnit = JSON.stringify([each.unit, change]);
@@ -25,7 +24,7 @@ export function rowsOf(affected: readonly Affected[]): Affected[] {
   });
   const rows = [...groups.values()].flatMap((alike) => (alike.length === 1 ? alike : together(alike)));
   // The consequences after the steps of an object follow its row.
-  const later = groupedBy(rows.filter(isLater), keyOf);
+  const later = Map.groupBy(rows.filter(isLater), keyOf);
   const now = rows.filter((row) => !isLater(row));
   const followed = new Set(now.map(keyOf));
   return [
@@ -60,7 +59,7 @@ const linesIn = ({ consequences }: Affected): Detail[] => consequences.flatMap((
 
 /** The row that most of them would have, and what differs for the others. */
 function together(alike: readonly Affected[]): Affected[] {
-  const byDetails = groupedBy(alike, (affected) => withoutNames(affected, linesIn(affected)));
+  const byDetails = Map.groupBy(alike, (affected) => withoutNames(affected, linesIn(affected)));
   const [shown] = [...byDetails.values()].reduce((most, each) => (each.length > most.length ? each : most));
   const known = linesIn(shown).map((detail) => withoutNames(shown, detail));
   const others = alike

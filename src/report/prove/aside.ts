@@ -1,7 +1,6 @@
 import { outcomeOf } from './set-text';
 import { shellWord } from '../../advice/kubectl';
 import type { FailOn } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import type { Aside, SetReport } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 
@@ -13,7 +12,7 @@ const WHERE: { readonly [aside in Aside]: string } = {
 /** The sets that nothing applies: their number, and the command that shows the findings of one. */
 export function asideText(sets: readonly SetReport[], failOn: FailOn): string[] {
   return [
-    ...groupedBy(
+    ...Map.groupBy(
       sets.filter(({ aside }) => aside !== undefined),
       ({ aside }) => aside!,
     ),

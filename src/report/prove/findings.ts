@@ -1,7 +1,6 @@
 import { label, type Label, SEVERITY_LABEL } from './matrix';
 import { failsOn, SEVERITIES } from '../../manifest/diagnostic';
 import type { Diagnostic, FailOn } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { perObject } from '../../manifest/per-object';
 import { stepsOf } from '../../prove/counterexample/lazy-counterexample';
 import {
@@ -28,7 +27,7 @@ export interface Finding extends Partial<Accepted> {
 /** The findings of a set, by rule and message. Several parts of a report need them, so they are computed once. */
 export const findings = perObject((set: SetReport): readonly Finding[] => {
   const found = set.cells.flatMap((cell) => (cell.verdict === 'REFUTED' || cell.verdict === 'INVALID' ? [cell] : []));
-  const groups = groupedBy(found, (cell) => {
+  const groups = Map.groupBy(found, (cell) => {
     const { rule, message } = cell.diagnostic;
     return JSON.stringify([label(cell), rule, message]);
   });

@@ -3,7 +3,7 @@ import { UNAVOIDABLE } from '../../prove/caveats/events';
 import { MARKS, type Meaning } from './marks';
 import { listed, titlesOf } from './titles';
 import { inProse } from '../../base/format';
-import { groupedBy, groupedByAll, unique } from '../../manifest/grouped';
+import { groupedByAll, unique } from '../../manifest/grouped';
 import { type SetReport, type Statement, STATUSES, type Summary, type Topic, TOPICS } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
@@ -61,7 +61,7 @@ function conditionLines(sets: readonly SetReport[]): ListLine[] {
       .filter(({ condition }) => condition !== undefined)
       .map((statement) => ({ set, statement })),
   );
-  return [...groupedBy(all, ({ statement }) => statement.condition)].map(([condition, group]) => {
+  return [...Map.groupBy(all, ({ statement }) => statement.condition)].map(([condition, group]) => {
     const claims = unique(group.map(({ statement }) => generalText(statement)));
     const meant = unique(group.map(({ set }) => set));
     const names = meant.length === sets.length ? '' : ` (${listed(titlesOf(meant, sets), 2)})`;
@@ -91,7 +91,7 @@ const sharedKeyOf = (statement: Statement): string =>
 /** Each statement once. Unless it holds for all sets, an unstated proof counts its sets, and any other statement names them. */
 function sharedStatements(sets: readonly SetReport[]): Statement[] {
   const all = sets.flatMap((set) => withoutCondition(set).map((statement) => ({ set, statement })));
-  return [...groupedBy(all, ({ statement }) => sharedKeyOf(statement)).values()].map((group) => {
+  return [...Map.groupBy(all, ({ statement }) => sharedKeyOf(statement)).values()].map((group) => {
     const text = generalText(group[0].statement);
     // A list for several StatefulSets is long enough without the details of the order, but it keeps each guess.
     const guess = group.find((each) => each.statement.topic !== 'order' && each.statement.detail !== undefined);
@@ -151,7 +151,7 @@ function exceptionsOf(proved: readonly Statement[], isVerbose: boolean): string[
   const byEvent = groupedByAll(proved, ({ exceptions = [] }) => exceptions);
   const topicsOf = (event: string): string => unique(byEvent.get(event)!.map(({ topic }) => topic)).join(', ');
   const shown = [...byEvent.keys()].filter((event) => isVerbose || !UNAVOIDABLE.includes(event));
-  const parts = [...groupedBy(shown, topicsOf)].map(([topics, events]) => `${events.join(', ')} (${topics})`);
+  const parts = [...Map.groupBy(shown, topicsOf)].map(([topics, events]) => `${events.join(', ')} (${topics})`);
   return [
     ...(parts.length === 0 ? [] : [`Exceptions: ${parts.join('; ')}.`]),
     ...(shown.length < byEvent.size ? [ASSUMED] : []),

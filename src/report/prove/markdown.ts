@@ -12,7 +12,6 @@ import { actionOf, nameOf, undecidedOf } from './set-text';
 import { keepsStated, labelOf, remainingLines, shortScope, statedLines } from './stated-list';
 import { summary, worstFirst } from './text';
 import { EXIT } from '../../manifest/exit-code';
-import { groupedBy } from '../../manifest/grouped';
 import type { Report, SetReport } from '../../prove/report';
 import { comment, fenced, folded, plainText } from '../format/markdown';
 import { PLAIN } from '../format/palette';
@@ -57,7 +56,7 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
 
 /** Several answers for one name get the place of their first set. */
 function distinctTitles(answers: readonly SameSet[]): string[] {
-  const byName = groupedBy(answers, ({ set }) => nameOf(set));
+  const byName = Map.groupBy(answers, ({ set }) => nameOf(set));
   return answers.map(({ set, members }) => {
     const name = nameOf(set);
     if (byName.get(name)!.length === 1) return name;

@@ -1,5 +1,5 @@
 import { thousands } from '../../base/format';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import { perObject } from '../../manifest/per-object';
 import { EVERY_COUNT, STATIC, type Cell, type SetReport, type Verdict } from '../../prove/report';
 import { areProved, exceptionOf } from '../../prove/caveats/events';
@@ -47,7 +47,7 @@ interface Row {
  * so they are computed once.
  */
 export const byGuarantee = perObject((set: SetReport): readonly Row[] =>
-  [...groupedBy(set.cells, ({ guarantee }) => guarantee)].map(([guarantee, cells]) => ({
+  [...Map.groupBy(set.cells, ({ guarantee }) => guarantee)].map(([guarantee, cells]) => ({
     guarantee,
     cells,
     label: worstOf(cells),

@@ -7,7 +7,7 @@ import { worstLosses } from './losses';
 import type { SameSet } from './same-sets';
 import { keepsStated, labelledText, remainingLines, shortScope, statedLines } from './stated-list';
 import { listed, titlesOf } from './titles';
-import { groupedBy, groupedByAll } from '../../manifest/grouped';
+import { groupedByAll } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
 import { wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
@@ -37,7 +37,7 @@ function paragraph(answers: readonly SameSet[], palette: Palette, { statesFormal
   const all = answers.flatMap(({ members }) => members);
   const sets = all.map(({ set }) => set);
   const suggestions = all.flatMap(({ set, outcome }) => outcome.suggestions.map((finding) => ({ finding, set })));
-  const rules = [...groupedBy(suggestions, ({ finding }) => finding.diagnostic.rule)];
+  const rules = [...Map.groupBy(suggestions, ({ finding }) => finding.diagnostic.rule)];
   const formal = rules.filter(([, found]) => !statesFormal && found.every(({ finding }) => isFormal(finding)));
   const aboutData = rules.filter(([, found]) => found.some(({ finding }) => isAboutLostData(finding)));
   const accepted = all.flatMap(({ outcome }) =>
@@ -77,7 +77,7 @@ const shortList = (sets: readonly SetReport[], palette: Palette): string[] => [
 /** The worst loss of each database, once for all that have it. */
 function lossesText(sets: readonly SetReport[]): string[] {
   const databases = sets.filter(({ losses }) => losses !== undefined);
-  const groups = groupedBy(databases, ({ losses }) => worstLosses(losses)[0]);
+  const groups = Map.groupBy(databases, ({ losses }) => worstLosses(losses)[0]);
   return [...groups].flatMap(([sentence, same]) => wrap(aboutSome(sentence, same, sets), '  ', '    '));
 }
 

@@ -4,7 +4,6 @@ import { listKeyOf } from './guarantee-list';
 import { statedLines } from './stated-list';
 import { nameOf, outcomeOf, type SetOutcome, undecidedOf } from './set-text';
 import type { FailOn } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 
@@ -40,7 +39,7 @@ export function sameSets(sets: readonly SetReport[], failOn: FailOn): SameSet[] 
     if (known === undefined) names.set(place, name);
     return first;
   };
-  return [...groupedBy(judged, nameFor).values()].flatMap(answersOf);
+  return [...Map.groupBy(judged, nameFor).values()].flatMap(answersOf);
 }
 
 /** Whether two names can be one with other prefixes or suffixes. */
@@ -48,10 +47,10 @@ const sharesStem = (a: string, b: string): boolean => a.split('-').some((part) =
 
 function answersOf(alike: readonly Judged[]): SameSet[] {
   const suggestionCount = ([{ outcome }]: readonly Judged[]): number => outcome.suggestions.length;
-  const answers = [...groupedBy(alike, (judged) => `${judged.set.replicas} ${statementsOf(judged)}`).values()].sort(
+  const answers = [...Map.groupBy(alike, (judged) => `${judged.set.replicas} ${statementsOf(judged)}`).values()].sort(
     (a, b) => suggestionCount(b) - suggestionCount(a) || b.length - a.length,
   );
-  return [...groupedBy(answers, ([first]) => statementsOf(first)).values()].map(([first, ...rest]) => {
+  return [...Map.groupBy(answers, ([first]) => statementsOf(first)).values()].map(([first, ...rest]) => {
     const members = [first, ...rest].flat();
     const isAlone = members.length === 1 && first[0].set.unit === undefined;
     const hasOneName = members.every(({ set }) => nameOf(set) === nameOf(first[0].set));

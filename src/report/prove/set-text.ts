@@ -8,7 +8,6 @@ import { MARKS } from './marks';
 import { isOnlyHygiene } from './matrix';
 import { keepsStated, labelledText, remainingLines, shortScope, statedLines } from './stated-list';
 import { editedAt, type FailOn } from '../../manifest/diagnostic';
-import { groupedBy } from '../../manifest/grouped';
 import { type BoundedCell, isExcused, isOpen, type OpenCell, type SetReport } from '../../prove/report';
 import { counted, presentWidth, wrap } from '../format/layout';
 
@@ -72,7 +71,7 @@ function byRemedy(failing: readonly Finding[]): (readonly Finding[])[] {
   const remedyOf = ({ diagnostic: { reason, advice, message, avoidable, where } }: Finding): string =>
     JSON.stringify(avoidable ? [where?.file, where?.line] : reason === undefined ? [message] : [reason, advice]);
   const leaderOf = (finding: Finding): Finding => sorted.find((other) => standsFor(other, finding)) ?? finding;
-  return [...groupedBy(sorted, (finding) => remedyOf(leaderOf(finding))).values()];
+  return [...Map.groupBy(sorted, (finding) => remedyOf(leaderOf(finding))).values()];
 }
 
 /** Whether a refuted stated guarantee is about the same mistake as another finding. */
@@ -169,7 +168,7 @@ function lift({ exploration, internal }: BoundedCell): string {
 /** Why something stayed open, and what is concerned: scenarios or guarantees. */
 export function undecidedOf(open: readonly OpenCell[]): { readonly names: readonly string[]; readonly why: string }[] {
   const nameIn = ({ verdict, scenario, guarantee }: OpenCell): string => (verdict === 'BOUNDED' ? scenario : guarantee);
-  return [...groupedBy(open, whyOpen)].map(([why, cells]) => ({ names: [...new Set(cells.map(nameIn))], why }));
+  return [...Map.groupBy(open, whyOpen)].map(([why, cells]) => ({ names: [...new Set(cells.map(nameIn))], why }));
 }
 
 function whyOpen(cell: OpenCell): string {

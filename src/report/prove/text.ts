@@ -17,7 +17,6 @@ import { kubernetesText } from '../../environment/kubernetes';
 import type { Diagnostic, FailOn } from '../../manifest/diagnostic';
 import { EXIT } from '../../manifest/exit-code';
 import { LEFT_OUT, NOT_RENDERED, STALE_OUTPUT } from '../../manifest/findings';
-import { groupedBy } from '../../manifest/grouped';
 import type { Report } from '../../prove/report';
 import { firstFew } from '../format/first-few';
 import { counted, wrap } from '../format/layout';
@@ -104,7 +103,7 @@ const rulesOf = ({ outcome: { failing, suggestions } }: SameSet): string =>
 function failures(findings: readonly Finding[], render: (finding: Finding) => string[]): string[] {
   const ruleOf = ({ diagnostic }: Finding): string => diagnostic.rule;
   const isShownInFull = firstFew(findings, ruleOf);
-  const others = groupedBy(
+  const others = Map.groupBy(
     findings.filter((finding) => !isShownInFull(finding)),
     ruleOf,
   );
@@ -269,7 +268,7 @@ const NAMED_UNITS = 3;
  */
 function oneForEachReason(findings: readonly Finding[]): Finding[] {
   const reasonOf = ({ diagnostic: { internal, message } }: Finding): string => internal?.notProved.because ?? message;
-  const reasons = groupedBy(findings, reasonOf);
+  const reasons = Map.groupBy(findings, reasonOf);
   return [...reasons.values()].map(([first, ...others]) => {
     const names = others.flatMap(({ diagnostic: { internal } }) => internal?.notProved.name ?? []);
     if (names.length === 0) return first;

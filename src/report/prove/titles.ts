@@ -1,4 +1,3 @@
-import { groupedBy } from '../../manifest/grouped';
 import type { SetReport } from '../../prove/report';
 import { counted } from '../format/layout';
 
@@ -9,7 +8,7 @@ import { counted } from '../format/layout';
 export function titlesOf(meant: readonly SetReport[], all: readonly SetReport[]): string[] {
   const included = new Set(meant);
   const others = all.filter((set) => !included.has(set));
-  const othersByName = groupedBy(others, ({ name }) => name);
+  const othersByName = Map.groupBy(others, ({ name }) => name);
   return meant.map((set) => {
     const namesakes = othersByName.get(set.name);
     return namesakes === undefined ? set.name : titleBeside(set, namesakes);

@@ -8,7 +8,6 @@ import { outcomeOf } from './set-text';
 import { keepsStated, labelledText, statedLines } from './stated-list';
 import { kubernetesText } from '../../environment/kubernetes';
 import { EXIT } from '../../manifest/exit-code';
-import { groupedBy } from '../../manifest/grouped';
 import type { Report, SetReport } from '../../prove/report';
 import { counted, wrap } from '../format/layout';
 import { PLAIN, type Palette } from '../format/palette';
@@ -114,7 +113,7 @@ function heading(set: SetReport, palette: Palette): string[] {
 
 /** Groups findings with the same text. */
 const together = (all: readonly Finding[], words: (finding: Finding) => string): (readonly Finding[])[] => [
-  ...groupedBy(all, words).values(),
+  ...Map.groupBy(all, words).values(),
 ];
 
 const wordsOf = (finding: Finding): string =>

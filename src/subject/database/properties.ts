@@ -1,7 +1,7 @@
 import { statedBy, statedText } from '../../manifest/stated';
 import { databaseOf } from '.';
 import { readLogins, readRows } from './accounts';
-import { groupedBy, unique } from '../../manifest/grouped';
+import { unique } from '../../manifest/grouped';
 import type { Manifests } from '../../manifest/objects';
 import { listText, type Properties } from '../../manifest/properties';
 import type { Pods } from '../pods';
@@ -43,7 +43,7 @@ function accountProperties(set: Pods, manifests: Manifests): Property[] {
   for (const [name, key, setting] of readRows(set, manifests, 'connection-keys')) {
     if (name !== '') items.push([`${name}.keys`, `${setting} as ${key}`]);
   }
-  const lists = [...groupedBy(items, ([path]) => path)];
+  const lists = [...Map.groupBy(items, ([path]) => path)];
   return [
     ...lists.map(([path, own]): Property => [path, listText(unique(own.map(([, item]) => item)))]),
     ...logins.flatMap(({ role, version }): Property[] =>

@@ -2,7 +2,7 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import { Library, varied } from './synthesis';
 import * as present from '../../../src';
-import { groupedBy, unique } from '../../../src/manifest/grouped';
+import { unique } from '../../../src/manifest/grouped';
 import { LAST_RELEASE, releasedLibrary } from '../../disasters/released-library';
 import { ENGINES } from '../../engines';
 import { Descriptor, engineOf, Mode, secretsOf, declare, hasLogins, optionsFor } from '../../engines/shared/descriptor';
@@ -61,7 +61,7 @@ function restartsTable(): string {
       replacedPods(released, { descriptor, mode }).map((pods) => ({ pods, descriptor })),
     ),
   );
-  const rows = [...groupedBy(found, ({ pods }) => pods)].map(([pods, own]) => [
+  const rows = [...Map.groupBy(found, ({ pods }) => pods)].map(([pods, own]) => [
     pods,
     describeEngines(unique(own.map(({ descriptor }) => descriptor.name))),
   ]);

@@ -1,6 +1,6 @@
 /** The names of the properties of a StatefulDatabase. */
 import { IConstruct } from 'constructs';
-import { edits } from '../../../manifest/nearest';
+import { distance as editDistance } from 'fastest-levenshtein';
 import { StatefulDatabaseProps } from '../../model/stateful-database-props';
 import { warn } from '../../validation/refuse';
 
@@ -57,7 +57,7 @@ export const PROPERTY_NAMES: readonly (keyof StatefulDatabaseProps)[] = [
 const LONG_NAME = 8;
 
 function isMisspelling(written: string, name: string): boolean {
-  const distance = edits(written.toLowerCase().replace(/[-_]/g, ''), name.toLowerCase());
+  const distance = editDistance(written.toLowerCase().replace(/[-_]/g, ''), name.toLowerCase());
   return distance <= (name.length < LONG_NAME ? 1 : 2);
 }
 

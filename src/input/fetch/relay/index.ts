@@ -3,10 +3,11 @@
  * net/http/client.go:shouldCopyHeaderOnRedirect). helm talks to a relay on the loopback interface instead.
  */
 import { randomUUID } from 'crypto';
+import { existsSync, readFileSync } from 'fs';
+import { getCACertificates } from 'tls';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'worker_threads';
-import { readNetwork } from './network';
+import { ProxyChoice } from './proxy-choice';
 import { Relay, type RelayOptions, type Upstream } from './relay';
-import { Socks } from './socks';
 import { Transport } from './transport';
 import type { ProgramResult } from '../../render/run-program';
 import type { Login } from '../credentials';
@@ -18,10 +19,17 @@ const START_TIMEOUT_MS = 30_000;
  * from source, in the bundle and in the library.
  */
 const threadCode = (): string => `
-  const { network, options } = require('worker_threads').workerData;
-  const modules = { http: require('http'), https: require('https'), net: require('net'), tls: require('tls') };
-  modules.Socks = ${Socks};
-  new (${Relay})(new (${Transport})(modules, network), options).listen(modules.http);`;
+  const { authorities, environment, options, socksFile } = require('worker_threads').workerData;
+  require('tls').setDefaultCACertificates(authorities);
+  const modules = { http: require('http'), https: require('https'), socks: require(socksFile) };
+  const proxies = new (${ProxyChoice})(require('net'), environment);
+  new (${Relay})(new (${Transport})(modules, proxies), options).listen(modules.http);`;
+
+/** The store of the system follows SSL_CERT_FILE only on Linux. */
+function readAuthorities({ SSL_CERT_FILE = '' }: NodeJS.ProcessEnv): string[] {
+  const own = existsSync(SSL_CERT_FILE) ? [readFileSync(SSL_CERT_FILE, 'utf8')] : [];
+  return [...getCACertificates(), ...getCACertificates('system'), ...own];
+}
 
 /** @param run gets the relay's origin, and a login for it that keeps other users of the machine out */
 export function withRelay(upstream: Upstream, run: (relay: Login) => ProgramResult): ProgramResult {
@@ -32,7 +40,10 @@ export function withRelay(upstream: Upstream, run: (relay: Login) => ProgramResu
   const isDockerHub = upstream.isRegistry && upstream.origin === 'https://docker.io';
   const origin = isDockerHub ? 'https://registry-1.docker.io' : upstream.origin;
   const options: RelayOptions = { ...upstream, origin, client, port, errors };
-  const workerData = { network: readNetwork(process.env), options };
+  const environment = { ...process.env };
+  // In the package, projenrc/bundle.js replaces this name by that of a bundle.
+  const socksFile = require.resolve('socks');
+  const workerData = { authorities: readAuthorities(environment), environment, options, socksFile };
   const worker = new Worker(threadCode(), { eval: true, workerData, transferList: [errors], execArgv: [] });
   try {
     if (Atomics.wait(port, 0, 0, START_TIMEOUT_MS) === 'timed-out') return { reason: 'no local port can be opened' };

@@ -1,6 +1,6 @@
 /** Gives a `StatefulDatabase` one row: the routine changes of its other objects become lines of its set. */
 import { inProse } from '../../../base/format';
-import { groupedBy, unique } from '../../../manifest/grouped';
+import { unique } from '../../../manifest/grouped';
 import type { WrittenObject } from '../../../manifest/objects';
 import { isWorkload } from '../../../manifest/workloads';
 import { isMigration, ownerAmong, roleOf, ROLES } from '../../../subject/database/parts';
@@ -26,7 +26,7 @@ export function withParts(rows: Rows, sets: readonly SetChange[], objects: reado
     return { object, row: rows.objects[index], owner: ownerOf(object) };
   });
   const routine = parts.filter(({ row }) => row.outcome !== 'unchanged' && !row.consequences?.some(isSerious));
-  const byOwner = groupedBy(routine, ({ owner }) => owner);
+  const byOwner = Map.groupBy(routine, ({ owner }) => owner);
   return {
     sets: rows.sets.map((row, index) => withLines(row, sets[index], byOwner.get(sets[index].manifest) ?? [])),
     objects: parts.map(({ object, row, owner }) => (owner === undefined ? row : asPart({ object, row }, owner))),
@@ -94,7 +94,7 @@ function verbOf({ object, row: { outcome, restarts } }: Part, parts: readonly Pa
 }
 
 function describeParts(parts: readonly Part[]): Detail[] {
-  const byVerb = groupedBy(parts, (part) => verbOf(part, parts));
+  const byVerb = Map.groupBy(parts, (part) => verbOf(part, parts));
   return VERBS.flatMap((verb) => {
     const titles = unique((byVerb.get(verb) ?? []).flatMap((part) => titleOf(part) ?? []));
     return detailIf(titles.length > 0, verb, titles.join(', '));
@@ -135,7 +135,7 @@ function ownDetails(parts: readonly Part[]): Detail[] {
       !details.some(({ commands }) => commands);
     return consequences.flatMap((each) => (isSaid(each) ? [] : each.details)).map((line) => ({ object, line }));
   });
-  return [...groupedBy(all, ({ line }) => JSON.stringify(line)).values()].map((same) => {
+  return [...Map.groupBy(all, ({ line }) => JSON.stringify(line)).values()].map((same) => {
     const [{ line }] = same;
     if (line.commands !== undefined || ['before', 'prove'].includes(line.label)) return line;
     return detail(line.label, `${listed(same.map(({ object }) => object.name))}: ${line.lines.join('; ')}`);

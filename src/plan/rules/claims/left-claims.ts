@@ -1,5 +1,4 @@
 /** Accounts for each claim that the old pods of any workload write to: the new pods mount it, or it is named. */
-import { groupedBy } from '../../../manifest/grouped';
 import { runsToCompletion } from '../../../prove/rules/pods';
 import { podChangeOf } from '../../changes/pod-change';
 import { ordinalsOf } from '../../controller/run';
@@ -26,7 +25,7 @@ export function leftClaims(change: Change, others: readonly Consequence[]): Cons
   ]);
   const ordinals = 'before' in change ? ordinalsOf(change.before) : [];
   const details: Detail[] = [];
-  for (const [{ claim, prefix, path }] of groupedBy(oldMounts.filter(isLeft), ({ data }) => data).values()) {
+  for (const [{ claim, prefix, path }] of Map.groupBy(oldMounts.filter(isLeft), ({ data }) => data).values()) {
     const claims = claim === undefined ? ordinals.map((ordinal) => `${prefix}${ordinal}`) : [claim];
     if (claims.every((name) => named.has(name))) continue;
     const lack = `the new pods lack the data that the old ones wrote to ${path}: `;

@@ -1,6 +1,6 @@
 /** Data that are deleted, or that a workload does not find any more. */
 import type { ObjectChange } from '../../changes/object-change';
-import { groupedBy, unique } from '../../../manifest/grouped';
+import { unique } from '../../../manifest/grouped';
 import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { databaseName, readTemplate } from '../../../subject/pod-groups';
@@ -29,12 +29,12 @@ function reportedOn({ workload, successor }: WorkloadData): Applied | undefined 
   return [successor, workload].find((applied) => applied !== undefined && !isSet(applied));
 }
 
-const reportedBy = perObject(({ workloads }: Storage) => groupedBy(workloads, reportedOn));
+const reportedBy = perObject(({ workloads }: Storage) => Map.groupBy(workloads, reportedOn));
 
 /** The object whose row has the replaced volumes of a workload. */
 const emptiedOn = (data: WorkloadData): Applied | undefined => reportedOn(data) ?? data.successor;
 
-const emptiedBy = perObject(({ workloads }: Storage) => groupedBy(workloads, emptiedOn));
+const emptiedBy = perObject(({ workloads }: Storage) => Map.groupBy(workloads, emptiedOn));
 
 /**
  * The replacements that `emptied` reports. Between StatefulSets, `renamedSet` has the claim templates, and `newVolume`
@@ -142,7 +142,7 @@ export function missingClaims({ applied, storage }: ObjectChange): Consequence |
 }
 
 const lostBy = perObject((storage: Storage) =>
-  groupedBy(
+  Map.groupBy(
     storage.claims.filter(({ losesData }) => losesData),
     (claim) => ownerOf(claim, storage),
   ),

@@ -2,7 +2,6 @@
 import { afterPruning } from '../../changes/pod-change';
 import { ruleFor } from '../rule';
 import type { Diagnostic } from '../../../manifest/diagnostic';
-import { groupedBy } from '../../../manifest/grouped';
 import type { Manifests } from '../../../manifest/objects';
 import { checkOwnTraffic } from '../../../prove/rules/database-traffic';
 import { helperNodes } from '../../../prove/rules/helper-nodes';
@@ -37,7 +36,7 @@ function podFindings(set: Subject, manifests: Manifests): Map<string, readonly D
       findings.push(...checkOwnTraffic(pods, set, manifests));
       if (pods.role === SERVERS) findings.push(...networkPolicy.check(set, manifests));
     }
-    for (const [key, alike] of groupedBy(findings, ({ rule }) => `${pods.role} ${rule}`)) byKey.set(key, alike);
+    for (const [key, alike] of Map.groupBy(findings, ({ rule }) => `${pods.role} ${rule}`)) byKey.set(key, alike);
   }
   return byKey;
 }

@@ -3,7 +3,6 @@ import { deletionDetails, keptObject, waysToKeepNamespace } from './deletion';
 import type { JsonObject } from '../../../manifest/json';
 import { ruleFor, ruleForRun } from '../rule';
 import { classNameOf } from '../../../manifest/claims';
-import { groupedBy } from '../../../manifest/grouped';
 import { objectName } from '../../../manifest/metadata';
 import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
@@ -35,7 +34,7 @@ const claimTemplatesOf = (set: JsonObject | undefined): string => JSON.stringify
 
 /** Created and removed sets by their images without tags, which stay if a set is renamed. */
 const createdAndRemoved = perObject((results: readonly Applied[]) =>
-  groupedBy(
+  Map.groupBy(
     results.filter((applied) => isSet(applied) && ['created', 'left'].includes(applied.outcome)),
     ({ storedAfter }) => imagesOf(storedAfter),
   ),

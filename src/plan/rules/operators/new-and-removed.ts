@@ -1,7 +1,6 @@
 /** Custom resources that are created, removed or renamed. */
 import { claimDetails } from './changed';
 import { claimsText, ownedBy } from './owned';
-import { groupedBy } from '../../../manifest/grouped';
 import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isOwn } from '../../../manifest/registered';
@@ -17,7 +16,7 @@ import type { Deletion } from '../../tools/fate';
 const typeOf = ({ apiVersion, kind }: WrittenObject): string => `${apiVersion.split('/')[0]} ${kind}`;
 
 const newAndLeft = perObject((results: readonly Applied[]) =>
-  groupedBy(
+  Map.groupBy(
     results.filter(({ outcome }) => outcome === 'created' || outcome === 'left'),
     (applied) => `${applied.outcome} ${typeOf(latestOf(applied))}`,
   ),

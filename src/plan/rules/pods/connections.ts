@@ -1,6 +1,5 @@
 /** Reports each broken connection on one object of the unit. */
 import type { Sentence } from '../../../manifest/diagnostic';
-import { groupedBy } from '../../../manifest/grouped';
 import { kindAndName } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isOwn } from '../../../manifest/registered';
@@ -39,11 +38,11 @@ function reportedOn(broken: BrokenConnection, surroundings: Surroundings): Appli
 }
 
 const byObject = perObject((surroundings: Surroundings) =>
-  groupedBy(findBrokenConnections(surroundings), (broken) => reportedOn(broken, surroundings)),
+  Map.groupBy(findBrokenConnections(surroundings), (broken) => reportedOn(broken, surroundings)),
 );
 
 export const brokenConnections: Rule = ({ applied, surroundings }) => {
-  const byRule = groupedBy(byObject(surroundings).get(applied) ?? [], ({ block }) =>
+  const byRule = Map.groupBy(byObject(surroundings).get(applied) ?? [], ({ block }) =>
     block ? 'network-policy' : 'service',
   );
   return [...byRule].map(([rule, all]): Consequence => {
@@ -53,7 +52,9 @@ export const brokenConnections: Rule = ({ applied, surroundings }) => {
         : detail('service', `${name}: ${fault.cause}`),
     );
     const remedies = all.map((broken) => detail('instead', adviceFor(broken, surroundings)));
-    const details = [...groupedBy([...causes, ...remedies], ({ lines }) => lines[0]).values()].map(([first]) => first);
+    const details = [...Map.groupBy([...causes, ...remedies], ({ lines }) => lines[0]).values()].map(
+      ([first]) => first,
+    );
     return all.some(({ isCertain }) => isCertain) ? breaks(rule, details) : warning(rule, details);
   });
 };

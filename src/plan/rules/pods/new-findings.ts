@@ -1,7 +1,6 @@
 /** The findings of `prove` that a change brings: pods that cannot start, pods that may not, and suggestions. */
 import { isBlank } from '../../../manifest/claims';
 import { type Diagnostic, failsOn } from '../../../manifest/diagnostic';
-import { groupedBy } from '../../../manifest/grouped';
 import { claimNames } from '../../../manifest/workloads';
 import { STATIC_RULES } from '../../../prove/rules';
 import { helperVersions } from '../../../prove/rules/helper-versions';
@@ -52,7 +51,7 @@ export function newFindings(change: Change, others: readonly Consequence[]): Con
   const findings = [...pods.newFindings, ...pods.editedFaults].filter(
     (finding) => !others.some((other) => says(other, finding)),
   );
-  const byWeight = groupedBy(findings, (finding) => weigh(finding, pods, change.surroundings));
+  const byWeight = Map.groupBy(findings, (finding) => weigh(finding, pods, change.surroundings));
 
   const consequences: Consequence[] = [];
   const certain = byWeight.get('cannot start');

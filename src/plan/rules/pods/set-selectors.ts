@@ -2,7 +2,6 @@
 import type { LabelSelector } from '../../../manifest/api/types';
 import { ruleFor } from '../rule';
 import { typed } from '../../../manifest/api/typed';
-import { groupedBy } from '../../../manifest/grouped';
 import type { WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { isKind } from '../../../manifest/registered';
@@ -34,7 +33,7 @@ function dropsNone({ before, after, outcome }: Applied): boolean {
 
 /** The Services whose manifests drop `clusterIP: None`, by namespace. */
 const droppingNone = perObject((results: readonly Applied[]) =>
-  groupedBy(results.filter(dropsNone).map(latestOf), ({ namespace }) => namespace),
+  Map.groupBy(results.filter(dropsNone).map(latestOf), ({ namespace }) => namespace),
 );
 
 /** `clusterIP: None` cannot be removed: the Service stays headless, and the API server reports no error. */

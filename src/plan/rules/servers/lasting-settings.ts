@@ -4,7 +4,7 @@ import { engineOf } from '../../../images';
 import type { LastingSetting } from '../../../images/engine';
 import type { Settings } from '../../../images/settings';
 import type { PodSpec } from '../../../manifest/api/types';
-import { groupedBy, unique } from '../../../manifest/grouped';
+import { unique } from '../../../manifest/grouped';
 import { isRandomValue } from '../../../manifest/random-value';
 import { podOf } from '../../../prove/rules/pods';
 import type { Subject } from '../../../subject';
@@ -97,7 +97,7 @@ export const lastingSettings = serverRule(['updated', 'unchanged'], (change) => 
   const changed = findChangedSettings(change);
   if (changed.length === 0) return undefined;
   const fails = changed.some(({ setting, isRandom }) => setting.ifChanged !== 'ignored' || isRandom);
-  const bySetting = groupedBy(changed, ({ setting }) => setting);
+  const bySetting = Map.groupBy(changed, ({ setting }) => setting);
   const details = [...bySetting].flatMap(([setting, group]) => {
     const names = listed(group.map(({ name }) => name));
     const losesLogin = setting.ifChanged === 'ignored' && group.some(({ isRandom }) => isRandom);

@@ -7,7 +7,6 @@ import { classOf } from '../../../environment/placement/refused-claim';
 import { fits } from '../../../environment/placement/storage';
 import { namesAsked } from '../../../environment/placement/topology';
 import { claimSpec, classNameOf } from '../../../manifest/claims';
-import { groupedBy } from '../../../manifest/grouped';
 import type { JsonObject } from '../../../manifest/json';
 import type { Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
@@ -110,7 +109,7 @@ export const sameStorage: Condition = {
     if (!placement.staticVolumes) return undefined;
     for (const template of manifest.object.spec.volumeClaimTemplates ?? []) {
       const volumes = volumesFor(template, subject);
-      for (const [storage, same] of groupedBy(volumes, ({ source }) => source?.storage)) {
+      for (const [storage, same] of Map.groupBy(volumes, ({ source }) => source?.storage)) {
         if (storage !== undefined && same.length > 1)
           return `at most one of the PersistentVolumes ${same[0].name} and ${same[1].name} is used: they name the same storage`;
       }

@@ -1,7 +1,7 @@
 /** Policies that are missing, that the API server rejects, that are outdated, or that two applications own. */
 import { type GuardFinding, ORDER_GUARD, PROTECTION, titleOf } from './finding';
 import { same } from '../../../manifest/compare';
-import { groupedBy, unique } from '../../../manifest/grouped';
+import { unique } from '../../../manifest/grouped';
 import { NAMESPACE_LABEL } from '../../../manifest/guards/objects';
 import {
   type GuardBinding,
@@ -127,7 +127,7 @@ function outdated(subject: Subject, bindings: readonly GuardBinding[]): GuardFin
 }
 
 const bindingsByName = perObject(({ others }: Manifests) =>
-  groupedBy(guardBindingsIn(others), ({ binding }) => binding.name),
+  Map.groupBy(guardBindingsIn(others), ({ binding }) => binding.name),
 );
 
 /** The policies of a StatefulSet without a namespace have only its name in theirs. */

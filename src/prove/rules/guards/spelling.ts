@@ -1,10 +1,10 @@
 /** Labels that were meant to ask for a guard. No policy selects them, and nothing in the cluster says so. */
+import { distance as editDistance } from 'fastest-levenshtein';
 import { type GuardFinding, ORDER_GUARD, PROTECTION, titleOf } from './finding';
 import { ORDER_GUARD_LABEL, PROTECTED_CLAIMS, PROTECTION_LABEL } from '../../../manifest/guards/names';
 import { claimPatternsOf } from '../../../manifest/guards/objects';
 import { isMarker } from '../../../manifest/guards/recognize';
 import { annotationsOf, labelsOf } from '../../../manifest/metadata';
-import { edits } from '../../../manifest/nearest';
 import { kindAndName, type Manifests, type WrittenObject } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { rawPodTemplate } from '../../../manifest/workloads';
@@ -16,7 +16,7 @@ const lettersOf = (key: string): string => key.toLowerCase().replace(/\.io\/|[^a
 
 /** The key itself, or one with other letter case, other punctuation, a domain, or a few wrong letters. */
 const resembles = (key: string, meant: string): boolean =>
-  Math.abs(key.length - meant.length) <= 2 * MOST_EDITS && edits(lettersOf(key), lettersOf(meant)) <= MOST_EDITS;
+  Math.abs(key.length - meant.length) <= 2 * MOST_EDITS && editDistance(lettersOf(key), lettersOf(meant)) <= MOST_EDITS;
 
 interface Written {
   readonly place: string;
