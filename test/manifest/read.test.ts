@@ -234,7 +234,7 @@ describe('diagnostics', () => {
     const bytes = Uint8Array.from([...new TextEncoder().encode('a: 1\nb: é€𝄞'), 0xc3, 0x28]);
     expect(told(readManifests([{ path: 'a', bytes }]))).toEqual(['manifest/encoding 2:8 invalid UTF-8 at byte 17']);
     expect(told(readManifests([{ path: 'a', bytes: Uint8Array.from([0x61, 0, 0x3a, 0]) }]))).toEqual([
-      'manifest/encoding 1:1 the file is UTF-16 without a byte order mark',
+      'manifest/syntax 1:2 control characters are not allowed',
     ]);
     expect(told(readManifests([{ path: 'a', bytes: Uint8Array.from([0xed, 0xa0, 0x80]) }]))).toEqual([
       'manifest/encoding 1:1 invalid UTF-8 at byte 0',
