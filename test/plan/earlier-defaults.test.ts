@@ -61,7 +61,7 @@ test('a fixed primary gets the same steps once, and no way around them', () => {
   expect(plan).toMatchObject({ exitCode: 1, commands: STEPS });
   expect(linesOf(plan, 'defaults primary: db-0 has to stop')).toHaveLength(1);
   expect(linesOf(plan, 'defaults no stop')).toEqual([]);
-  expect(planText(planOf(before, after))).not.toContain('Defaults.');
+  expect(planText(planOf(before, after))).not.toMatch(/Defaults\.|Checked for the steps/);
   const accept = ['db/rejected', 'db/defaults'].map((id) => ({ id, reason: 'stopped' }));
   expect(planOf(before, after, { accept }).exitCode).toBe(0);
 });

@@ -4,22 +4,11 @@
  */
 import { findResult } from '../apply/neighbours';
 import type { UnchangedSet, UpdatedSet } from './set-change';
-import { READINESS_ANNOTATION } from '../../manifest/annotations';
-import { annotationOf, labelsOf } from '../../manifest/metadata';
 import { allContainers } from '../../manifest/workloads';
 import { valuesOf } from '../../subject/names/configs';
-import type { Subject } from '../../subject';
-import { type DatabaseFacts, isDatabase, ownEngineOf } from '../../subject/database';
+import { type DatabaseFacts } from '../../subject/database';
 
 const REJECTS_SUPERUSER = /^host\w*\s+all\s+postgres\s+all\s+reject$/m;
-
-/** False for a hand-written StatefulSet. Those releases wrote the readiness and the labels, but not the engine. */
-export function wasDatabase(before: Subject, after: Subject): boolean {
-  if (isDatabase(before)) return true;
-  const { raw } = before.manifest;
-  const isOfEngine = isDatabase(after) && labelsOf(raw)['app.kubernetes.io/name'] === ownEngineOf(after);
-  return isOfEngine && annotationOf(raw, READINESS_ANNOTATION) !== undefined;
-}
 
 /** The facts that the old set would state today. */
 export function releasedFacts({ name, namespace, before, surroundings }: UpdatedSet | UnchangedSet): DatabaseFacts {

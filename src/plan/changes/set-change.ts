@@ -4,6 +4,7 @@ import { type Applied, latestOf } from '../apply/applied';
 import type { Surroundings } from './surroundings';
 import { templateChanges } from './claim-templates';
 import { type Difference, differencesOf } from './differences';
+import { defaultsChange } from './earlier-defaults';
 import { type NoNode, noNodeFor } from '../controller/no-node';
 import {
   badRun,
@@ -210,11 +211,11 @@ function sidesOf(applied: Applied, before: Subject, after: Subject): Sides | und
   return isChanged ? { before, after, rolls, isRefused } : undefined;
 }
 
-/** The model follows the steps of a refused change only if they end with the merge, and pods keep their claims. */
+/** The model follows the steps of a refused change only if they end with the merge, and pods keep running with their claims. */
 function isRecipeModelled(before: Subject, after: Subject): boolean {
   const { added, removed, smaller } = templateChanges(before, after);
   const keepsService = before.manifest.object.spec.serviceName === after.manifest.object.spec.serviceName;
-  return added.length + removed.length + smaller.length === 0 && keepsService;
+  return added.length + removed.length + smaller.length === 0 && keepsService && !defaultsChange(before, after);
 }
 
 /** Fields of the problem that affect pods or claims. */

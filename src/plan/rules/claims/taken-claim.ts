@@ -1,5 +1,5 @@
 /** A StatefulDatabase gets a PVC in which another workload has its data, perhaps in another layout. */
-import { wasDatabase } from '../../changes/released-databases';
+import { wasDatabase } from '../../changes/earlier-defaults';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
