@@ -2,7 +2,7 @@
  * Finds the type and name of a document in one pass over its bytes, without building a tree. No proof needs most
  * objects of a repository, such as custom resource definitions, but a document that Kubernetes cannot read has to be
  * reported. The skimmer understands the simple YAML that generators and people nearly always write, and accepts nothing
- * that the reader (../yaml.ts) refuses. Other documents are left to the reader.
+ * that the reader (../yaml.ts) refuses. Other documents are left to the reader. benchmarks/README.md has the gain.
  */
 import { UNSURE, decodeSpan } from './bytes';
 import { keyTable } from './keys';
