@@ -64,7 +64,7 @@ function refuseControlCharacters(text: string): void {
       name: 'syntax',
       message: 'control characters are not allowed',
       offset: match.index,
-      advice: 'write it as an escape in double quotes. If the file is UTF-16, save it as UTF-8',
+      advice: `write it as an escape in double quotes${match[0] === '\0' ? '. If the file is UTF-16, save it as UTF-8' : ''}`,
     });
   }
 }
