@@ -6,7 +6,7 @@ import type { Sentence } from '../../manifest/diagnostic';
 import type { ProgramFailure } from '../render/run-program';
 import { linear } from '../../manifest/linear';
 
-const NO_LOGIN = /unauthorized|credential not found|could not read Username|Authentication failed/i;
+const NO_LOGIN = /unauthorized|credential not found|could not read Username|Authentication failed for/i;
 const NO_ANSWER =
   /dial tcp|connection re(?:fused|set)|timeout|Could not resolve|Failed to connect|Empty reply|\bEOF\b/i;
 /** The same in the codes of Node, which the relay reports. */

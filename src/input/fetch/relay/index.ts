@@ -20,8 +20,8 @@ const START_TIMEOUT_MS = 30_000;
  */
 const threadCode = (): string => `
   const { authorities, environment, options, socksFile } = require('worker_threads').workerData;
-  require('tls').setDefaultCACertificates(authorities);
-  const modules = { http: require('http'), https: require('https'), socks: require(socksFile) };
+  const modules = { http: require('http'), https: require('https'), socks: require(socksFile), tls: require('tls') };
+  modules.tls.setDefaultCACertificates(authorities);
   const proxies = new (${ProxyChoice})(require('net'), environment);
   new (${Relay})(new (${Transport})(modules, proxies), options).listen(modules.http);`;
 

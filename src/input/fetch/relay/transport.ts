@@ -1,12 +1,15 @@
 import type * as http from 'http';
 import type * as https from 'https';
+import type { Socket } from 'net';
 import type * as socks from 'socks';
+import type * as tls from 'tls';
 import type { ProxyChoice } from './proxy-choice';
 
 interface Modules {
   readonly http: typeof http;
   readonly https: typeof https;
   readonly socks: typeof socks;
+  readonly tls: typeof tls;
 }
 
 /**
@@ -32,13 +35,25 @@ export class Transport {
   }
 
   /** The proxy resolves the name of the host, as for helm. */
-  private async throughSocks(proxy: URL, url: URL): Promise<object> {
+  private async throughSocks(proxy: URL, url: URL): Promise<http.RequestOptions> {
     const [userId, password] = [proxy.username, proxy.password].map(decodeURIComponent);
     const { socket } = await this.modules.socks.SocksClient.createConnection({
       command: 'connect',
       proxy: { type: 5, ...this.proxies.addressOf(proxy), userId, password },
       destination: this.proxies.addressOf(url),
     });
-    return url.protocol === 'https:' ? { agent: false, socket } : { createConnection: () => socket };
+    const connection = url.protocol === 'https:' ? await this.encrypt(socket, url) : socket;
+    return { createConnection: () => connection };
+  }
+
+  /** Waits for the handshake, because Node refuses to send a request on a socket with unread bytes. */
+  private encrypt(socket: Socket, url: URL): Promise<Socket> {
+    const { host } = this.proxies.addressOf(url);
+    // TLS has no server name for an address.
+    const servername = /^[\d.]+$/.test(host) || host.includes(':') ? undefined : host;
+    return new Promise((resolve, reject) => {
+      const encrypted = this.modules.tls.connect({ socket, host, servername }, () => resolve(encrypted));
+      encrypted.on('error', reject);
+    });
   }
 }
