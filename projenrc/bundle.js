@@ -95,7 +95,13 @@ async function bundles() {
       chunkNames: 'prover',
     }),
     esbuild.build({ ...OPTIONS, entryPoints: ['src/cli/index.ts'], format: 'cjs' }),
-    esbuild.build({ ...OPTIONS, entryPoints: [{ in: 'socks', out: 'cli/socks' }], format: 'cjs' }),
+    // Its comments are not ASCII.
+    esbuild.build({
+      ...OPTIONS,
+      entryPoints: [{ in: 'socks', out: 'cli/socks' }],
+      format: 'cjs',
+      minifyWhitespace: true,
+    }),
     // For adopt: src/cli/constructs.ts.
     esbuild.build({ ...OPTIONS, entryPoints: ['src/constructs/kplus.ts'], format: 'cjs', packages: 'external' }),
     esbuild.build({

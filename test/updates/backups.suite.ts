@@ -144,7 +144,7 @@ test.concurrent(
 
 type Release = Parameters<typeof releasedLibrary>[0];
 
-/** A fixed primary writes a backup with the row 1, and archives the row 2. Returns the name of the dump. */
+/** A fixed primary writes a backup with the row 1, and then the row 2. Returns the name of the dump. */
 async function writeBackups(site: Fixture, release: Release, objectStore?: object): Promise<string> {
   const { cluster } = site;
   const { Engine, StatefulDatabase }: any = releasedLibrary(release);
@@ -171,13 +171,13 @@ async function writeBackups(site: Fixture, release: Release, objectStore?: objec
   expect(await runJob(site, 'backup')).toMatch(/^succeeded/);
   const file = readdirSync(dumps).find((name) => /^orders-.*\.sql\.gz$/.test(name))!;
   await sql('INSERT INTO items VALUES (2)', 'shop');
-  await archiveWal(site, 'orders-0');
   return file;
 }
 
 test.concurrent.each(['1.0.0', '1.2.0'] as const)('the uncompressed archive of %s', (release) =>
   endedAfter(createSite(), async (site) => {
     await writeBackups(site, release);
+    await archiveWal(site, 'orders-0');
     await expectRows(site, [1, 2], fromClaim(SCRATCH_CLAIM));
   }),
 );
@@ -219,7 +219,7 @@ test.concurrent(
     await expectRows(site, [1, 2, 3], `InitialData.fromArchive({ ${options} })`);
     await addSegmentAfterGap(site);
     await expectRefusal(site, 'archive-incomplete', `InitialData.fromArchive({ ${options} })`);
-    await expectRows(site, [1, 2], `InitialData.fromArchive({ ${options}, time: '${time}Z' })`, ONE_SERVER);
+    await expectRows(site, [1, 2], `InitialData.fromArchive({ ${options}, time: '${time}Z' })`);
     await expectRows(site, [1, 2, 3], `InitialData.fromBackups(${BUCKET}, { name: 'orders' })`);
   }),
 );

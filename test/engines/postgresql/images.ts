@@ -23,6 +23,8 @@ const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
 const EARLY_17 = (): Partial<Image> => ({
   packages: ['locales'],
   folders: { '/usr/lib/postgresql/17': join(installed('postgresql-17.10'), 'programs') },
+  // These clients would look in /tmp, unlike those of the official image.
+  environment: { PGHOST: '/var/run/postgresql' },
 });
 
 /** Only its parameters are recorded. */
@@ -40,7 +42,11 @@ function official(release: string, programs = PROGRAMS[release]): Image {
     ...installation,
     packages: [...installation.packages!, 'libnss-wrapper'],
     users: { postgres: 999 },
-    environment: { PATH: `${DEFAULT_PATH}:/usr/lib/postgresql/${release}/bin`, PG_MAJOR: release },
+    environment: {
+      ...installation.environment,
+      PATH: `${DEFAULT_PATH}:/usr/lib/postgresql/${release}/bin`,
+      PG_MAJOR: release,
+    },
     build: `localedef -i en_US -f UTF-8 en_US.UTF-8
       mkdir -p /docker-entrypoint-initdb.d
       install -d -m 1777 -o postgres -g postgres /var/lib/postgresql ${Number(release) < 18 ? '/var/lib/postgresql/data' : ''}

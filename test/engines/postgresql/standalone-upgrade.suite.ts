@@ -35,6 +35,7 @@ const ${name} = new StatefulDatabase(chart, '${name}', {
 test.concurrent('its dump is restored to a new standalone server', () =>
   endedAfter(createSite(), async (site) => {
     const rows: number[] = [];
+    site.cluster.claim('backups');
     const old = standalone('orders', '17', 'backups: Backups.toClaim(backups)');
     await deploy(site, old + application());
     await expectNextWrite(site, rows);
