@@ -29,7 +29,6 @@ export const CODE = [
   'cache',
   'cli',
   'cluster',
-  'defaults',
   'diagnose',
   'environment',
   'images',

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Bucket, Engine, InitialData } from '../../../src';
 import { temporaryFolder } from '../../cli/fake';
-import { synthesized } from '../shared/synthesized';
+import { synthesized, withScriptsInCommands } from '../shared/synthesized';
 import { taskContainer } from '../shared/task-container';
 
 const folder = temporaryFolder();
@@ -29,7 +29,7 @@ function download(bases: Base[], day?: number, namespace?: string): string {
   });
   const engine = Engine.postgresql({ version: '17' });
   const objects = synthesized({ name: 'restored', engine, replicas: 1, initialData });
-  const { program, args, env } = taskContainer(objects, 'restore', 'download');
+  const { program, args, env } = taskContainer(withScriptsInCommands(objects), 'restore', 'download');
   const files = bases.flatMap((base, index) => {
     const names = base[1] ? ['label', `owner-${base[1]}`] : ['label'];
     return names.map((name) => `${pathOf(base, index + 1)}/${name}`);
@@ -39,6 +39,7 @@ function download(bases: Base[], day?: number, namespace?: string): string {
     PATH: `${folder()}:${process.env.PATH}`,
     SCRATCH: join(folder(), 'scratch'),
     POD_NAMESPACE: 'production',
+    KEY_FOLDER: '',
     LISTING: [...files, `db-archive/${A}/base-20200102T060000Z/base.tar.gz`].join('\n'),
   };
   const { stdout, stderr } = spawnSync(program, args, { env: { ...env, ...own }, encoding: 'utf8' });
