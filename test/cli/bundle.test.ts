@@ -32,7 +32,7 @@ test('the prover is five files, which need nothing but Node.js and the cdk8s of 
 
 test('the relay finds the SOCKS client beside its own bundle', () => {
   expect(files.filter((_, at) => texts[at].includes('${__dirname}/socks.js'))).toEqual(['cli/command-line.js']);
-  expect(require(join(lib, 'cli/socks.js')).SocksClient.createConnection).toBeInstanceOf(Function);
+  expect(jest.requireActual(join(lib, 'cli/socks.js')).SocksClient.createConnection).toBeInstanceOf(Function);
 });
 
 test('the constructs are one file, which has the exports of the source with their types for jsii', () => {
