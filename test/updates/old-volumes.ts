@@ -8,7 +8,7 @@ import { combine, Edit } from '../fixture/example';
 import { Fixture, Target } from '../fixture/fixture';
 import { survives } from '../fixture/judge';
 import { ownSecrets } from '../fixture/program';
-import { planOf } from '../plan/manifests';
+import { planned } from '../plan/database-program';
 
 /** The last release in which a program without `defaults` got other defaults. */
 const LAST_WITH_EARLIER_DEFAULTS: Release = '1.7.0';
@@ -66,11 +66,11 @@ async function readOldVolumes(database: Fixture, { title, release, edit, old }: 
 
   if (database.target.descriptor.name === 'valkey') database.keep(keepingPrefix(edit));
   const present = database.synthesize();
-  void planOf(Yaml.stringify(...database.objects), Yaml.stringify(...present));
-  await cluster.type(`kubectl scale statefulset ${name} --replicas=0`);
-  await cluster.until('the servers are gone', () => database.pods.every((pod) => !cluster.pods.has(pod)));
+  const { exitCode, commands } = planned(Yaml.stringify(...database.objects), Yaml.stringify(...present));
+  expect(exitCode).toBe(1);
+  // The last command waits for the merge.
+  for (const command of commands.slice(0, -1)) await cluster.type(command);
   await database.stop(recording);
-  await cluster.type(`kubectl delete statefulset ${name}`);
   await database.deploy(present);
 
   // It compares each server with all histories so far, so also with the writes of the old release.
