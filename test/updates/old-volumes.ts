@@ -1,6 +1,6 @@
 /** An earlier release writes rows with its own defaults. Its servers stop, and the present servers read the rows. */
 import { Yaml } from 'cdk8s';
-import { otherModesOf } from './modes';
+import { Mode, otherModesOf } from './modes';
 import { Credentials } from '../../src';
 import { Release, releasedLibrary } from '../disasters/released-library';
 import { endedAfter } from '../engines/shared/drill';
@@ -30,17 +30,17 @@ const OPEN_KAFKA: Edit = { props: { tlsSecretName: undefined, credentials: undef
 /** Each mode from its first release, with the user's Secrets, and from 1.7.0, with the Secrets of the example. */
 function oldDatabasesOf(target: Target): OldDatabase[] {
   const { name } = target.descriptor;
-  const example = { name: 'the example', since: '1.0.0' as Release, edit: {} };
-  const forms =
+  const example: Mode = { name: 'the example', since: '1.0.0', edit: {} };
+  const forms: (Mode & { readonly old?: Edit })[] =
     name === 'postgresql'
       ? [
           { ...example, name: FIXED_PRIMARY, old: { options: { failover: undefined } } },
-          { ...example, since: '1.1.0' as Release, old: { options: { failover: { image: 'example.com/patroni:17' } } } },
+          { ...example, since: '1.1.0', old: { options: { failover: { image: 'example.com/patroni:17' } } } },
         ]
       : [example];
-  return [...forms, ...otherModesOf(target)].flatMap((form) => {
+  return [...forms, ...otherModesOf(target)].flatMap((form: (typeof forms)[number]) => {
     const first = combine(ownSecrets(target), name === 'kafka' ? OPEN_KAFKA : {}, form.edit);
-    const old = combine({ props: { defaults: undefined } }, 'old' in form ? form.old : {});
+    const old = combine({ props: { defaults: undefined } }, form.old ?? {});
     return [
       { release: form.since, edit: first },
       { release: LAST_WITH_EARLIER_DEFAULTS, edit: form.edit },
@@ -55,7 +55,7 @@ function keepingPrefix({ options }: Edit): Edit {
 }
 
 async function readOldVolumes(database: Fixture, { title, release, edit, old }: OldDatabase): Promise<void> {
-  const { cluster, name } = database;
+  const { cluster } = database;
   await database.start({ ...old, library: releasedLibrary(release) });
   const recording = await database.record();
   await recording.moreWrites(40);
