@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as cdk8s from 'cdk8s';
 import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
+import { applicationIn } from '../../applications/application';
 import { AWKWARD_PROGRAMS } from './awkward-programs';
 import { Program } from './synthesis';
 import * as kplus from '../../../src/constructs/kplus';
@@ -67,7 +68,17 @@ function fromSource(name: string, source: string): Program {
       code(
         load,
         {},
-        { ...core, ...kplus, ...library, app: new App(), chart, backups: backupClaim(), bucket, __dirname },
+        {
+          ...core,
+          ...kplus,
+          ...library,
+          app: new App(),
+          chart,
+          backups: backupClaim(),
+          bucket,
+          application: applicationIn(chart),
+          __dirname,
+        },
       );
     },
   };
