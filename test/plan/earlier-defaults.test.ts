@@ -1,5 +1,5 @@
 /** Goal: `plan` stops the update of a database with earlier defaults, with the steps and what it loses. */
-import { Size, Testing } from 'cdk8s';
+import { Size, Testing, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { planned, program, type Props } from './database-program';
 import { planOf } from './manifests';
@@ -154,4 +154,23 @@ test.each<[string, string, Props, string]>([
   const { lines } = updated(withEngine(name, { version }, props), undefined, false);
   expect(lines).toContainEqual(expect.stringContaining(`defaults limit: ${limit}`));
   expect(lines.join()).not.toContain('Patroni');
+});
+
+test('the move from the option databases to addDatabase does not reopen the login of the superuser', () => {
+  const manifests = (library: any, options: object): string => {
+    const chart = Testing.chart();
+    const db = new library.StatefulDatabase(chart, 'db', {
+      defaults: library.Defaults.V1_7,
+      engine: library.Engine.postgresql({ version: '17', ...options }),
+      replicas: 3,
+      storage: Size.gibibytes(1),
+      credentials: library.Credentials.fromSecretName('passwords'),
+    });
+    if (library === present) db.addDatabase('shop', { credentials: present.Credentials.fromSecretName('shop') });
+    return Yaml.stringify(...Testing.synth(chart));
+  };
+  const before = manifests(released, { databases: [{ name: 'shop', credentialsSecretName: 'shop' }] });
+  const textAfter = (options: object): string => planText(planOf(before, manifests(present, options)));
+  expect(textAfter({})).toMatch(/BREAKS[^]*add superuserAccess: false/);
+  expect(textAfter({ superuserAccess: false })).not.toContain('over the network again');
 });

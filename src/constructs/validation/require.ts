@@ -67,6 +67,7 @@ const MAX_SERVERS = 1000;
 
 /** Several engines list each server in their settings, so the limit comes before their work. */
 export function requireServerCount(where: IConstruct, replicas: number): void {
+  if (replicas === undefined) refuse(where, 'replicas is not set', 'it has no default', 'Write replicas: 3');
   requireWhole(where, 'replicas', replicas);
   if (replicas <= MAX_SERVERS) return;
   refuse(where, `replicas is ${replicas}`, `a database has at most ${MAX_SERVERS} servers`, 'Write a lower number');

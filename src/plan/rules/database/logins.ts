@@ -1,4 +1,5 @@
 /** Edits of a StatefulDatabase after which an application lacks its data or its login. */
+import { databaseOf } from '../../../subject/database';
 import { ruleFor } from '../rule';
 import type { Subject } from '../../../subject';
 import { databaseFacts, type Edit } from '../../changes/own-database';
@@ -27,6 +28,18 @@ function lostSuperuser(change: Edit): Detail[] {
   return [
     detail('login', `${superuser} can no longer log in over the network, and so far no other role was declared`),
     detail('instead', 'add superuserAccess: true to the options of the engine, until all clients have their own role'),
+  ];
+}
+
+/** The option `databases` of earlier releases implied `superuserAccess: false`, and `addDatabase` does not. */
+function reopenedSuperuser(change: Edit): Detail[] {
+  const { before, after } = databaseFacts(change);
+  const [old, present] = [change.before, change.after].map((set) => [...(databaseOf(set)?.properties?.keys() ?? [])]);
+  const wasImplied = old.some((key) => /^databases\b/.test(key)) && !present.includes('superuserAccess');
+  if (!wasImplied || before.localSuperuser === undefined || after.localSuperuser !== undefined) return [];
+  return [
+    detail('login', `${before.localSuperuser} can log in over the network again, which the option databases had closed`),
+    detail('instead', 'add superuserAccess: false to the options of the engine'),
   ];
 }
 
@@ -67,6 +80,6 @@ function otherSecret(change: Edit): Detail[] {
 }
 
 export const logins = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
-  const details = [renamedDatabase, lostSuperuser, otherSecret].flatMap((check) => check(change));
+  const details = [renamedDatabase, lostSuperuser, reopenedSuperuser, otherSecret].flatMap((check) => check(change));
   return details.length === 0 ? undefined : { rule: 'accounts', headline: 'BREAKS', fails: true, details };
 });
