@@ -8,6 +8,9 @@ import { standIn } from '../shared/official-images';
 import { installed } from '../shared/servers';
 import { toolImage } from '../shared/tool-images';
 
+/** The clients of conda-forge would look in /tmp, unlike those of the official image. */
+const SOCKET = { PGHOST: '/var/run/postgresql' };
+
 /** Each release in /usr/lib/postgresql/RELEASE. Debian 13 lacks 15 and 18. */
 const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
   15: () => ({ system: installed('debian-12'), packages: ['postgresql-15', 'locales'] }),
@@ -16,6 +19,7 @@ const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
   18: () => ({
     packages: ['locales', 'openssl', 'libpq5', 'libicu76', 'libxml2', 'libxslt1.1', 'libreadline8t64', 'tzdata'],
     folders: { '/usr/lib/postgresql/18': join(installed('postgresql-18.6'), 'programs') },
+    environment: SOCKET,
   }),
 };
 
@@ -23,8 +27,7 @@ const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
 const EARLY_17 = (): Partial<Image> => ({
   packages: ['locales'],
   folders: { '/usr/lib/postgresql/17': join(installed('postgresql-17.10'), 'programs') },
-  // These clients would look in /tmp, unlike those of the official image.
-  environment: { PGHOST: '/var/run/postgresql' },
+  environment: SOCKET,
 });
 
 /** Only its parameters are recorded. */
