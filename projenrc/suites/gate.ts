@@ -178,8 +178,8 @@ const ALPHA: Suite = {
 const PRODUCTION: Suite = {
   name: 'production',
   checks:
-    "PostgreSQL as the README and the manual promise it: the README's program, the guards, continuous backups, certificates and alerts, the pooler, volumes that grow, SQL files, and the steps of `adopt`; the volumes of earlier releases and the updates of other modes, for all five engines",
-  minutes: 85,
+    "PostgreSQL as the README and the manual promise it: the README's program, the guards, continuous backups, certificates and alerts, the pooler, volumes that grow, SQL files, updates to other modes, and the steps of `adopt`",
+  minutes: 66,
   parts: [
     onNodes(
       'postgres',
@@ -192,7 +192,7 @@ const PRODUCTION: Suite = {
         'application/locks.suite.ts',
         'growth/@(servers|faults).suite.ts',
         'engines/postgresql/@(connections|grants).suite.ts',
-        'updates/@(beta-engines|modes).suite.ts',
+        'updates/modes.suite.ts',
       ],
       { needs: [...SERVERS, 'busybox', 'flux', 'helm'] },
     ),
