@@ -174,6 +174,7 @@ const DATABASE_CHOICES: Choices = {
   'an existing claim': { claim: Claim.existing('data') },
 };
 const WORKLOAD_CHOICES: Choices = { ...CHOICES, minReady: { minReady: Duration.seconds(10) } };
+const IN_THREE_ZONES: Choice = { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE, minDomains: 3 }] };
 const AS_IN_README = [Guarantee.atLeastReady(2), Guarantee.keepsVolumes()];
 const GUARDED: { readonly [title: string]: readonly Guarantee[] } = {
   'guarded': [],
@@ -185,6 +186,10 @@ export const constructVariants = (): Variant[] => [
   ...Object.entries(ENGINES).map(([title, engine]) => ({
     title: `${title}, the shortest program`,
     objects: () => synthesized((chart) => new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: STORAGE })),
+  })),
+  ...Object.entries(ENGINES).map(([title, engine]) => ({
+    title: `${title}, in three zones, 3`,
+    objects: () => database({ ...IN_THREE_ZONES, engine, replicas: 3 }),
   })),
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
     each(title, DATABASE_CHOICES, (props, replicas) => database({ ...props, engine, replicas })),

@@ -60,6 +60,7 @@ export * from './constructs/workload/guard-policies';
 export * from './constructs/workload/options/anti-affinity';
 export * from './constructs/workload/options/client-service';
 export * from './constructs/workload/options/disruption-budget';
+export * from './constructs/workload/options/failover';
 export * from './constructs/workload/options/governing-service';
 export * from './constructs/workload/options/guarantee';
 export * from './constructs/workload/options/guards';

@@ -78,10 +78,13 @@ const CONSTRUCT_LAYERS = [
 const STAGES = [
   'search',
   'timeline',
-  'losses',
+  'evidence',
+  'loss-table',
   'report',
   'rules',
   'question',
+  'losses',
+  'facts',
   'outages',
   'counterexample',
   'caveats',
@@ -120,7 +123,7 @@ const IMPURE_NAMES = [
   'crypto',
   'Intl',
 ];
-const IMPURE_MEMBERS = ['toLocaleString', 'toLocaleUpperCase', 'toLocaleLowerCase', 'localeCompare'];
+const IMPURE_MEMBERS = ['Now', 'toLocaleString', 'toLocaleUpperCase', 'toLocaleLowerCase', 'localeCompare'];
 const SRC = resolve(__dirname, '..', 'src');
 
 /** Forbidden imports and names in a file. `file` is its path in src/ with forward slashes. */

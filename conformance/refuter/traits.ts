@@ -86,6 +86,11 @@ const stating =
   ({ set, lines }) =>
     (set.metadata.annotations[GUARANTEES] = [...lines, ...added].join('\n'));
 const stated = stating(STATED);
+/** The scripted pods keep no writes, so a play tests only that enough of them stay. */
+const statedOutages: Edit = (draft) => {
+  stating(OUTAGES)(draft);
+  draft.set.metadata.annotations['cdk8s-stateful/failover'] = draft.votes ? 'majority' : 'any-member';
+};
 const canary: Edit = (draft) => inSet({ updateStrategy: { rollingUpdate: { partition: draft.replicas - 1 } } })(draft);
 
 function taintZone({ nodes }: Draft): void {
@@ -239,7 +244,7 @@ const GROUPS: readonly (readonly [chance: number, traits: Readonly<Record<string
       'a volume is taken': takenVolume,
     },
   ],
-  [60, { 'stated outages': stating(OUTAGES) }],
+  [60, { 'stated outages': statedOutages }],
 ];
 
 export function traitsOf(seed: number): string[] {

@@ -3,6 +3,7 @@ import type { Step } from '../advice/step';
 import type { Gates } from '../kubernetes/gates';
 import type { Diagnostic, Location, Sentence } from '../manifest/diagnostic';
 import type { ReportExitCode } from '../manifest/exit-code';
+import type { Fact } from '../prove/evidence';
 
 /** The first word of a set. */
 export const STATES = ['LOSES', 'STUCK', 'UNDECIDED', 'HELD', 'MOVES', 'SETTLED'] as const;
@@ -51,6 +52,8 @@ export interface PromiseCheck {
   readonly promise: string;
   readonly verdict: PromiseVerdict;
   readonly why: Sentence;
+  /** For a guarantee about outages: the facts of `prove`, for the running objects. */
+  readonly evidence?: readonly Fact[];
   /** The steps that restore a broken promise, in this order. */
   readonly steps: readonly RepairStep[];
 }

@@ -13,7 +13,7 @@ import {
 } from './profile';
 import { sourceOf, type VolumeSource } from './volume-sources';
 import { type JsonObject, objectOrEmpty } from '../manifest/json';
-import { provisionerOf } from './provisioners';
+import { placeByParameters, provisionerOf, type VolumePlace } from './provisioners';
 import { typed } from '../manifest/api/typed';
 import type { NodeSelector, NodeSelectorTerm, PersistentVolumeClaimSpec } from '../manifest/api/types';
 import { same } from '../manifest/compare';
@@ -45,6 +45,8 @@ export interface StorageClass extends Omit<ProfileStorageClass, 'zones'> {
   readonly expands?: boolean;
   /** The file system of its volumes, if the class names one. */
   readonly fileSystem?: string;
+  /** Present if its parameters choose where the data are. `placeOfClass` has the whole answer. */
+  readonly place?: VolumePlace;
   /** Where volumes are provisioned; empty means everywhere. */
   readonly allowedTopologies: Topologies;
 }
@@ -224,6 +226,7 @@ export function readStorageClass({ name, raw, object }: ManifestObject<StorageCl
     volumeBindingMode: BINDING_MODES.find((mode) => mode === volumeBindingMode) ?? 'Immediate',
     reclaimPolicy: RECLAIM_POLICIES.find((policy) => policy === reclaimPolicy) ?? 'Delete',
     ...facts,
+    place: placeByParameters(provisioner, parameters),
     fileSystem: sortedEntries(parameters).find(([key]) => FILE_SYSTEM.test(key))?.[1],
     // storage/persistentvolume/resize: the admission plugin refuses a larger claim of any other class.
     expands: allowVolumeExpansion ? facts.expands : false,
@@ -244,7 +247,7 @@ function profileVolumes(profile: ClusterProfile | undefined): Volume[] {
   });
 }
 
-function readVolume({ name, raw }: WrittenObject): Volume {
+export function readVolume({ name, raw }: Pick<WrittenObject, 'name' | 'raw'>): Volume {
   const { spec = {} } = typed(raw, 'PersistentVolume');
   const { claimRef, nodeAffinity } = spec;
   return {

@@ -1,4 +1,4 @@
-import { HOSTNAME, ZONE } from './profile';
+import { HOSTNAME, type Labels, ZONE } from './profile';
 import { linear } from '../manifest/linear';
 
 const REGION = 'topology.kubernetes.io/region';
@@ -28,6 +28,8 @@ export interface Provisioner {
   readonly ignoresSize?: true;
   /** Whether it needs to know the node of the pod, so that volumeBindingMode: Immediate fails. */
   readonly needsNode?: true;
+  /** Whether a cloud keeps its volumes outside of the nodes. Other storage may run on the nodes of the cluster. */
+  readonly isInCloud?: true;
 }
 
 const folder = (name: RegExp, rest: Partial<Provisioner> = {}): Provisioner => ({
@@ -50,6 +52,7 @@ const disk = (name: RegExp, topologyKeys: readonly string[], rest: Partial<Provi
   expands: true,
   ...rest,
 });
+const cloudDisk: typeof disk = (name, topologyKeys, rest) => disk(name, topologyKeys, { isInCloud: true, ...rest });
 const share = (name: RegExp, rest: Partial<Provisioner> = {}): Provisioner => ({
   name,
   accessModes: ALL,
@@ -71,19 +74,19 @@ const PROVISIONERS: readonly Provisioner[] = [
   // On the nodes' own disks.
   disk(/^(?:local\.csi\.openebs\.io|zfs\.csi\.openebs\.io|topolvm\.(?:io|cybozu\.com))$/, [HOSTNAME]),
 
-  disk(/^(?:ebs\.csi\.aws\.com|ebs\.csi\.eks\.amazonaws\.com|kubernetes\.io\/aws-ebs)$/, [ZONE], {
+  cloudDisk(/^(?:ebs\.csi\.aws\.com|ebs\.csi\.eks\.amazonaws\.com|kubernetes\.io\/aws-ebs)$/, [ZONE], {
     sharesBlocks: true,
   }),
-  disk(/^(?:pd\.csi\.storage\.gke\.io|kubernetes\.io\/gce-pd)$/, [ZONE], {
+  cloudDisk(/^(?:pd\.csi\.storage\.gke\.io|kubernetes\.io\/gce-pd)$/, [ZONE], {
     accessModes: ONE_WRITER,
     sharesBlocks: true,
   }),
-  disk(/^(?:disk\.csi\.azure\.com|kubernetes\.io\/azure-disk)$/, [ZONE], { sharesBlocks: true }),
-  disk(/^(?:cinder\.csi\.openstack\.org|kubernetes\.io\/cinder)$/, [ZONE], { sharesBlocks: true }),
-  disk(/^csi\.hetzner\.cloud$/, [REGION]),
-  disk(/^dobs\.csi\.digitalocean\.com$/, [REGION]),
-  disk(/^linodebs\.csi\.linode\.com$/, [REGION]),
-  disk(/^block\.csi\.vultr\.com$/, [REGION]),
+  cloudDisk(/^(?:disk\.csi\.azure\.com|kubernetes\.io\/azure-disk)$/, [ZONE], { sharesBlocks: true }),
+  cloudDisk(/^(?:cinder\.csi\.openstack\.org|kubernetes\.io\/cinder)$/, [ZONE], { sharesBlocks: true }),
+  cloudDisk(/^csi\.hetzner\.cloud$/, [REGION]),
+  cloudDisk(/^dobs\.csi\.digitalocean\.com$/, [REGION]),
+  cloudDisk(/^linodebs\.csi\.linode\.com$/, [REGION]),
+  cloudDisk(/^block\.csi\.vultr\.com$/, [REGION]),
 
   disk(/^driver\.longhorn\.io$/, [], { accessModes: ALL, sharesBlocks: true }),
   disk(/(?:^|\.)rbd\.csi\.ceph\.com$/, [], { accessModes: ONE_WRITER, sharesBlocks: true }),
@@ -93,11 +96,29 @@ const PROVISIONERS: readonly Provisioner[] = [
   share(linear(/\/nfs-subdir-external-provisioner$|^(?:cluster\.local\/.*nfs.*|fuseim\.pri\/ifs)$/), {
     expands: false,
   }),
-  share(/^efs\.csi\.aws\.com$/, { expands: false }),
-  share(/^(?:file\.csi\.azure\.com|kubernetes\.io\/azure-file)$/),
-  share(/^filestore\.csi\.storage\.gke\.io$/),
+  share(/^efs\.csi\.aws\.com$/, { expands: false, isInCloud: true }),
+  share(/^(?:file\.csi\.azure\.com|kubernetes\.io\/azure-file)$/, { isInCloud: true }),
+  share(/^filestore\.csi\.storage\.gke\.io$/, { isInCloud: true }),
   share(/^smb\.csi\.k8s\.io$/, { expands: false }),
 ];
 
 export const provisionerOf = (name: string | undefined): Provisioner | undefined =>
   name === undefined ? undefined : PROVISIONERS.find((provisioner) => provisioner.name.test(name));
+
+/** The smallest place whose loss can take the data, the smallest first. */
+export const VOLUME_PLACES = ['pod', 'node', 'zone', 'region'] as const;
+export type VolumePlace = (typeof VOLUME_PLACES)[number];
+
+/** The regional disks of Google Cloud, and the zone-redundant disks of Azure. */
+const IN_SEVERAL_ZONES = /^(?:regional-pd|hyperdisk-balanced-high-availability)$|_ZRS$/i;
+
+/** The place that the parameters of a class choose, if they choose another place than the provisioner has by default. */
+export function placeByParameters(provisioner: string | undefined, parameters: Labels = {}): VolumePlace | undefined {
+  if (provisionerOf(provisioner)?.isInCloud)
+    return Object.values(parameters).some((value) => IN_SEVERAL_ZONES.test(value)) ? 'region' : undefined;
+  // The numbers of copies of Longhorn, Mayastor, Portworx and LINSTOR.
+  const hasOneCopy = Object.entries(parameters).some(
+    ([key, value]) => /(?:^|\/)(?:numberOfReplicas|repl|placementCount|autoPlace)$/.test(key) && value === '1',
+  );
+  return hasOneCopy || parameters.dataLocality === 'strict-local' ? 'node' : undefined;
+}

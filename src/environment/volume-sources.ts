@@ -33,6 +33,8 @@ const IDENTITIES: { readonly [plugin: string]: readonly string[] } = {
 export interface VolumeSource {
   /** The field of the PersistentVolume, such as `iscsi`. */
   readonly plugin: string;
+  /** Present for the plugin `csi`. */
+  readonly driver?: string;
   /** Equal for PersistentVolumes that name the same storage. */
   readonly storage: string;
 }
@@ -42,7 +44,8 @@ export function sourceOf(spec: JsonObject): VolumeSource | undefined {
   if (plugin === undefined) return undefined;
   const fields = IDENTITIES[plugin].map((field) => objectOrEmpty(spec[plugin])[field] ?? 0);
   const nodes = plugin === 'hostPath' || plugin === 'local' ? spec.nodeAffinity : undefined;
-  return { plugin, storage: JSON.stringify([plugin, fields, nodes]) };
+  const { driver } = objectOrEmpty(spec.csi);
+  return { plugin, ...(typeof driver === 'string' && { driver }), storage: JSON.stringify([plugin, fields, nodes]) };
 }
 
 /** Labels that many nodes share. Any other label with one value may be the name of a node. */

@@ -3,7 +3,7 @@ import { withInertErrors } from './messages';
 import { RequestError } from '../base/request';
 import type { ClusterOptions } from '../environment/options';
 import { findLosses } from '../prove/losses';
-import type { LossTable } from '../prove/losses/table';
+import type { LossTable } from '../prove/loss-table';
 import { chosenSubject } from '../subject/chosen';
 
 /**

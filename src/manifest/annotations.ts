@@ -9,6 +9,12 @@ export const READINESS_ANNOTATION = 'cdk8s-stateful/readiness';
  */
 export const QUORUM_ANNOTATION = 'cdk8s-stateful/quorum';
 
+/**
+ * The author's word that the members replicate each write before they acknowledge it, and fail over by themselves.
+ * `majority`: a majority has each write, and has to stay. `any-member`: each member has each write, and one is enough.
+ */
+export const FAILOVER_ANNOTATION = 'cdk8s-stateful/failover';
+
 /** Findings that the author accepts: `<rule>: <reason>`, one per line. */
 export const ACCEPT_ANNOTATION = 'cdk8s-stateful/accept';
 

@@ -53,4 +53,5 @@ export const FOR_STATEFUL_SETS: readonly string[] = [
   annotations.GUARANTEES_ANNOTATION,
   annotations.READINESS_ANNOTATION,
   annotations.QUORUM_ANNOTATION,
+  annotations.FAILOVER_ANNOTATION,
 ];

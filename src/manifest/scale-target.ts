@@ -1,11 +1,12 @@
 import type { HorizontalPodAutoscaler, ManifestObject, WrittenObject } from './objects';
 
-/** Whether an autoscaler scales a StatefulSet. One without the target's apiVersion is taken to mean it. */
-export function scales(
-  autoscaler: ManifestObject<HorizontalPodAutoscaler>,
-  set: Pick<WrittenObject, 'namespace' | 'name'>,
-): boolean {
+/** A workload. Without a kind, it is a StatefulSet. */
+export type ScaleTarget = Pick<WrittenObject, 'namespace' | 'name'> & { readonly kind?: string };
+
+/** Whether an autoscaler scales a workload. One without the target's apiVersion is taken to mean it. */
+export function scales(autoscaler: ManifestObject<HorizontalPodAutoscaler>, set: ScaleTarget): boolean {
   const { apiVersion, kind, name } = autoscaler.object.spec.scaleTargetRef;
-  if (apiVersion && !apiVersion.startsWith('apps/')) return false;
-  return kind === 'StatefulSet' && name === set.name && autoscaler.namespace === set.namespace;
+  const { kind: wanted = 'StatefulSet' } = set;
+  if (wanted === 'StatefulSet' && apiVersion && !apiVersion.startsWith('apps/')) return false;
+  return kind === wanted && name === set.name && autoscaler.namespace === set.namespace;
 }

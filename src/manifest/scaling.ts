@@ -1,9 +1,9 @@
-/** The autoscaler of a StatefulSet: a HorizontalPodAutoscaler, or a ScaledObject from which KEDA makes one. */
+/** The autoscaler of a workload: a HorizontalPodAutoscaler, or a ScaledObject from which KEDA makes one. */
 import { typed } from './api/typed';
 import { annotationOf } from './metadata';
 import { nearby, ofKind } from './nearby';
 import { kindAndName, type Manifests, type WrittenObject } from './objects';
-import { scales } from './scale-target';
+import { scales, type ScaleTarget } from './scale-target';
 
 export interface Scaling {
   readonly object: WrittenObject;
@@ -42,11 +42,11 @@ function ofKeda(object: WrittenObject): Scaling {
   return scaling(object, idleReplicaCount || minReplicaCount, maxReplicaCount, field);
 }
 
-export function scalingOf(set: Pick<WrittenObject, 'namespace' | 'name'>, manifests: Manifests): Scaling | undefined {
+export function scalingOf(set: ScaleTarget, manifests: Manifests): Scaling | undefined {
   const near = nearby(manifests, set.namespace);
   const scaled = scaledObjects(near).find(({ raw }) => {
     const target = typed(raw, 'ScaledObject').spec?.scaleTargetRef;
-    return target?.kind === 'StatefulSet' && target.name === set.name;
+    return (target?.kind ?? 'Deployment') === (set.kind ?? 'StatefulSet') && target?.name === set.name;
   });
   const byKeda = scaled && ofKeda(scaled);
   const autoscaler = near.autoscalers.find((each) => scales(each, set));

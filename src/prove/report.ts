@@ -1,9 +1,10 @@
-import type { LossTable } from './losses/table';
+import type { LossTable } from './loss-table';
 import type { Exploration, Stopped } from './search/outcome';
 import type { Timeline } from './timeline';
 import type { Gates } from '../kubernetes/gates';
 import type { Diagnostic, FailOn, Location, Sentence, Severity } from '../manifest/diagnostic';
 import type { Aside } from '../subject/chosen';
+import type { Fact } from './evidence';
 
 export type { Aside, Exploration, Stopped };
 
@@ -219,6 +220,13 @@ export interface Summary {
   readonly scenarios?: readonly string[];
 }
 
+/** The facts on which the verdict about one stated guarantee rests. */
+export interface Evidence {
+  /** Its line, such as `survives the loss of a zone`. */
+  readonly guarantee: string;
+  readonly facts: readonly Fact[];
+}
+
 /** The report of one StatefulSet. */
 export interface SetReport {
   readonly name: string;
@@ -249,6 +257,8 @@ export interface SetReport {
   readonly remarks?: readonly Sentence[];
   /** Absent for a rejected set, and in the reports of 1.4.0 and earlier. */
   readonly summary?: Summary;
+  /** One entry for each stated guarantee that was checked. Absent without any, and before 2.0.0. */
+  readonly evidence?: readonly Evidence[];
   /** Only for a StatefulDatabase with an engine of this library. */
   readonly losses?: LossTable;
   /** For texts only: see `INTERNAL` in report/json.ts. */

@@ -6,12 +6,13 @@ import { type Ground, groundOf, type Place } from '../environment/outages/ground
 import { ZONE_KEYS } from '../environment/profile';
 import type { TopologySpreadConstraint } from '../manifest/api/types';
 import { nearby } from '../manifest/nearby';
-import type { Manifests, WrittenObject } from '../manifest/objects';
-import { selects } from '../manifest/selector';
+import { kindAndName, type Manifests, type WrittenObject } from '../manifest/objects';
+import { perObject } from '../manifest/per-object';
 import { claimsFrom } from '../manifest/template-claims';
 import { rawPodTemplate } from '../manifest/workloads';
 import type { Subject } from '.';
-import { type PodGroup, podTemplates } from './pod-groups';
+import type { PodTemplate } from './pod-groups';
+import { podOwnersSelected } from './surroundings';
 
 /** Whether its volumes keep each pod on its node or in its zone. */
 export function staysIn({ claims, placement: { places, zones } }: Subject, place: Place): boolean {
@@ -39,16 +40,23 @@ function countsOthers(
   { kind, name, namespace }: WrittenObject,
   manifests: Manifests,
 ): string | undefined {
-  const other = podTemplates(nearby(manifests, namespace)).find(
-    ({ written, labels }) =>
-      (written.kind !== kind || written.name !== name) && labelSelector && selects(labelSelector, labels),
+  const other = podOwnersSelected(nearby(manifests, namespace), labelSelector).find(
+    (each) => each.kind !== kind || each.name !== name,
   );
-  return other && `also counts the pods of ${other.title}`;
+  return other && `also counts the pods of ${kindAndName(other)}`;
 }
 
 const SKIPS_CORDONED = 'does not count cordoned nodes, because of nodeTaintsPolicy: Honor';
 
+const groundsOf = perObject((_: Subject) => perObject((__: Manifests) => new Map<number, Ground>()));
+
 export function groundOfServers(subject: Subject, manifests: Manifests, pods: number): Ground {
+  const grounds = groundsOf(subject)(manifests);
+  if (!grounds.has(pods)) grounds.set(pods, findGround(subject, manifests, pods));
+  return grounds.get(pods)!;
+}
+
+function findGround(subject: Subject, manifests: Manifests, pods: number): Ground {
   const { manifest, kubernetes, cluster } = subject;
   const notes: string[] = [];
   const weakness: Weakness = (constraint) => {
@@ -64,7 +72,8 @@ export function groundOfServers(subject: Subject, manifests: Manifests, pods: nu
 
 /** A rollout of a Deployment adds pods before it removes pods, so only a spread of each revision stays even. */
 export function groundOfHelper(
-  { written, labels, replicas }: PodGroup,
+  { written, labels }: PodTemplate,
+  replicas: number,
   subject: Subject,
   manifests: Manifests,
 ): Ground {

@@ -1,4 +1,5 @@
 import { guardedProblem, guardsOf, type GuardStates } from './guards';
+import type { Inherited } from './inherited';
 import { findsPeers, type Names, namesOf } from './names';
 import type { ClaimTemplate } from './pods';
 import { quorumOf, Readiness, readinessOf, votersOf } from './readiness';
@@ -57,6 +58,8 @@ export interface Subject extends Placed, Traits {
   readonly guards: GuardStates;
   /** Present for a running StatefulSet, whose pods count where they are. */
   readonly running?: Running;
+  /** Present for the StatefulSet that a change leaves, with its old pods and volumes. */
+  readonly inherited?: Inherited;
 }
 
 /** Abbreviations in kubectl's order (apis/core/v1/helper/helpers.go:GetAccessModesAsString). */

@@ -11,6 +11,7 @@ import { perObject } from '../manifest/per-object';
 import { declaredReplicas, isWorkload, podSpec, podTemplatePath, rawPodTemplate } from '../manifest/workloads';
 import type { Pods } from './pods';
 import { isDatabase } from './database';
+import { ROLES } from './database/parts';
 
 /** The pod template of a workload, as it is written. */
 export interface PodTemplate {
@@ -38,6 +39,7 @@ export const SERVERS = 'servers';
 
 const NAME_LABEL = 'app.kubernetes.io/name';
 const INSTANCE_LABEL = 'app.kubernetes.io/instance';
+const PART_OF_LABEL = 'app.kubernetes.io/part-of';
 
 export const isJob = ({ written }: PodTemplate): boolean => written.kind === 'Job' || written.kind === 'CronJob';
 
@@ -64,30 +66,47 @@ export const serverPods = perObject(({ manifest, replicas }: Pods): PodGroup => 
   spec: manifest.object.spec.template.spec,
 }));
 
-/** Empty for the pods of users. These can have labels of the same form, but rarely also lack the service links. */
-export function databaseName({ written, labels, rawSpec }: PodTemplate): string {
-  if (!['Deployment', 'Job', 'CronJob'].includes(written.kind) || rawSpec.enableServiceLinks !== false) return '';
+/**
+ * Undefined for the pods of users. These can have labels of the same form, but rarely also lack the service links.
+ * An overlay can replace both labels, so the name of the workload is the last resort.
+ */
+function taskOf({ written, labels, rawSpec }: PodTemplate): { database: string; role: string } | undefined {
+  if (!['Deployment', 'Job', 'CronJob'].includes(written.kind) || rawSpec.enableServiceLinks !== false)
+    return undefined;
   const instance = labels[INSTANCE_LABEL] ?? '';
-  const suffix = `-${labels[NAME_LABEL]}`;
-  return instance.endsWith(suffix) ? instance.slice(0, -suffix.length) : '';
+  const endingIn = (name: string, roles: readonly string[]) =>
+    roles
+      .filter((role) => name.endsWith(`-${role}`))
+      .map((role) => ({ database: name.slice(0, -role.length - 1), role }));
+  const known = labels[PART_OF_LABEL] === undefined ? [] : [...ROLES.keys()];
+  return [...endingIn(instance, [labels[NAME_LABEL], ...known]), ...endingIn(written.name, known)][0];
 }
+
+/** Empty for the pods of users. */
+export const databaseName = (template: PodTemplate): string => taskOf(template)?.database ?? '';
 
 const templatesByDatabase = perObject((near: Manifests) => Map.groupBy(podTemplates(near), databaseName));
 
 /** The name of a database in its program. A prefix of Kustomize changes the name of the set, and leaves the labels. */
 export const originalName = (subject: Subject): string => serverPods(subject).labels[INSTANCE_LABEL] || subject.name;
 
+/** The workloads of a database other than its servers, also those without pods. */
+export function helperTemplates(subject: Subject, manifests: Manifests): (PodTemplate & Pick<PodGroup, 'role'>)[] {
+  const byDatabase = templatesByDatabase(nearby(manifests, subject.namespace));
+  const templates = byDatabase.get(subject.name) ?? byDatabase.get(originalName(subject)) ?? [];
+  return isDatabase(subject) ? templates.map((template) => ({ ...template, role: taskOf(template)!.role })) : [];
+}
+
 function findHelpers(subject: Subject, manifests: Manifests): PodGroup[] {
   const { version, gates } = subject.kubernetes;
-  const byDatabase = templatesByDatabase(nearby(manifests, subject.namespace));
   const groups: PodGroup[] = [];
-  for (const template of byDatabase.get(subject.name) ?? byDatabase.get(originalName(subject)) ?? []) {
+  for (const template of helperTemplates(subject, manifests)) {
     const pod = { metadata: { name: 'pod' }, spec: rawPodTemplate(template.written.raw)?.spec };
     const { defaulted } = admit(version, 'Pod', pod, undefined, { gates });
     const replicas = declaredReplicas(template.written.raw) ?? 1;
     if (defaulted === undefined || !Number.isInteger(replicas) || replicas < 1) continue;
     const spec = typed(defaulted.spec, 'PodSpec');
-    groups.push({ ...template, role: template.labels[NAME_LABEL], replicas, spec });
+    groups.push({ ...template, replicas, spec });
   }
   return groups;
 }

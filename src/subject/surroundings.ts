@@ -11,6 +11,7 @@ import {
   type Problem,
   SEVERAL_BUDGETS,
 } from '../cluster/problem';
+import type { LabelSelector } from '../manifest/api/types';
 import { nearby } from '../manifest/nearby';
 import type {
   HorizontalPodAutoscaler,
@@ -19,6 +20,7 @@ import type {
   PodDisruptionBudget,
   Service,
   StatefulSet,
+  WrittenObject,
 } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
 import { scales } from '../manifest/scale-target';
@@ -70,6 +72,17 @@ const cronJobIndex = perObject(({ others }: Manifests) =>
     ({ raw }) => podLabels(raw),
   ),
 );
+
+const barePodIndex = perObject(({ others }: Manifests) =>
+  labelIndex(
+    others.filter(({ kind }) => kind === 'Pod'),
+    ({ raw }) => podLabels(raw),
+  ),
+);
+
+/** The objects of one namespace whose pods a selector selects: workloads, custom resources, CronJobs and bare Pods. */
+export const podOwnersSelected = (near: Manifests, selector: LabelSelector | undefined): WrittenObject[] =>
+  [workloadIndex, cronJobIndex, barePodIndex].flatMap((index) => index(near)(selector));
 
 /** Whether a budget asks the controller of each pod for its replicas (disruption/disruption.go:getExpectedPodCount). */
 export const needsScale = ({ maxUnavailable, minAvailable }: PodDisruptionBudget['spec']): boolean =>
@@ -126,6 +139,7 @@ export function namesIn(set: ManifestObject<StatefulSet>, services: readonly Man
 }
 
 export const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
+export const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
 
 /** Which names resolve if each pod has a Service of its own. Undefined if one has none. */
 export function ownServicesIn(

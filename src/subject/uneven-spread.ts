@@ -10,7 +10,7 @@ import { HOSTNAME } from '../environment/profile';
 import type { TopologySpreadConstraint } from '../manifest/api/types';
 import { selects } from '../manifest/selector';
 
-const USUAL_ZONES = 3;
+export const USUAL_ZONES = 3;
 
 export function spreadAtRisk(subject: Subject, from: number, to: number): TopologySpreadConstraint | undefined {
   if (subject.claims.every(({ accessModes }) => /RWX|ROX/.test(accessModes))) return undefined;

@@ -205,6 +205,8 @@ const HEADER = record({
   objects: list(OBJECT, MOST),
   /** The Nodes and PersistentVolumes among the manifests. Absent up to 1.5.0. */
   clusterObjects: optional(list(OBJECT, MOST)),
+  /** All objects of other kinds but Secrets. Present if a stated guarantee rests on facts, from 2.0.0 on. */
+  otherObjects: optional(list(OBJECT, MOST)),
   /** Whether a cluster profile has described nodes, classes or volumes. Absent up to 1.5.0. */
   hasProfile: optional(flag),
   sets: list(SET, MOST),

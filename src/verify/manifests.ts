@@ -36,17 +36,20 @@ function canonical(value: Json | undefined): string {
  * digest, and there must be no others.
  */
 export function otherObjects(
-  { objects, clusterObjects }: Header,
+  { objects, clusterObjects, otherObjects: ofFacts }: Header,
   { others, ...modelled }: WrittenManifests,
   sha256: Digest,
 ): string[] {
-  const ofCluster = clusterObjects === undefined ? [] : others.filter(describesCluster);
+  const isCertified = (object: WrittenObject): boolean =>
+    ofFacts === undefined ? clusterObjects !== undefined && describesCluster(object) : object.kind !== 'Secret';
   const here = new Map(
-    [...Object.values(modelled), ofCluster]
+    [...Object.values(modelled), others.filter(isCertified)]
       .flat()
       .map((object) => [nameOf(object), sha256(new TextEncoder().encode(canonical(object.raw)))]),
   );
-  const there = new Map([...objects, ...(clusterObjects ?? [])].map((object) => [nameOf(object), object.sha256]));
+  const there = new Map(
+    [...objects, ...(ofFacts ?? clusterObjects ?? [])].map((object) => [nameOf(object), object.sha256]),
+  );
   const otherwise = (name: string): string =>
     !here.has(name) ? 'is missing' : there.has(name) ? 'has changed' : 'is not in the certificate';
   return [...new Set([...there.keys(), ...here.keys()])]

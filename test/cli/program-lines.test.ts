@@ -37,7 +37,7 @@ const second = new StatefulWorkload(chart, 'second', { ...props, ${spread} });
 second.require(Guarantee.survives(Outage.ZONE));
 app.synth();
 `;
-const SPREAD = 'topologySpreadConstraints: [{ topology: Topology.ZONE }]';
+const SPREAD = 'topologySpreadConstraints: [{ topology: Topology.ZONE, minDomains: 3 }]';
 
 function write(source: string): void {
   writeFileSync('main.ts', source);

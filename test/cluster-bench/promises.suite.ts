@@ -32,7 +32,7 @@ const db = new StatefulWorkload(chart, 'db', {
 });
 db.addContainer({ name: 'server', image: 'registry.test/server:1', portNumber: 7000, readiness: Probe.fromTcpSocket({ port: 7000 }), resources: {} })
   .mount('/data', db.addClaim('data', { storage: Size.gibibytes(1), storageClassName: 'zonal' }));
-${guarantees && `db.require(${guarantees});`}`;
+${guarantees && `db.declareFailover(Failover.ANY_MEMBER); db.require(${guarantees});`}`;
 const GUARDS = 'guards: { order: true, deletionProtection: true, installedPolicies: true },';
 const GUARDED = program(GUARDS, 'Guarantee.atLeastReady(2), Guarantee.keepsVolumes()');
 const SPREAD = 'topologySpreadConstraints: [{ topology: Topology.ZONE }],';

@@ -41,6 +41,8 @@ const unready =
 
 function diagnosed(name: string, ...edits: Edit[]) {
   const objects = promisedObjects(name);
+  // These recordings have a server that the checker does not know.
+  if (/-zones?$/.test(name)) annotate(find(objects, 'StatefulSet'), 'cdk8s-stateful/failover', 'any-member');
   for (const edit of edits) edit(objects);
   const diagnosis = diagnosisOf(objects);
   expectValid(diagnosis);

@@ -55,7 +55,7 @@ describe.each(Object.entries(INSTALL_COMMANDS))('with %s', (_, install) => {
     typeIn(project, snippet('README', 'printf'));
     typeIn(project, snippet('README', 'git init'));
     for (const [branch, before, after] of [
-      ['one-zone', 'topologySpreadConstraints: [{ topology: Topology.ZONE }],', ''],
+      ['one-zone', 'topologySpreadConstraints: [{ topology: Topology.ZONE, minDomains: 3 }],', ''],
       ['release', 'shop:42', 'shop:43'],
     ]) {
       typeIn(project, `git switch -c ${branch} main`);

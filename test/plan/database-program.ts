@@ -4,7 +4,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { planOf } from './manifests';
 import * as present from '../../src';
 import { affectedBy } from '../../src/plan/report';
-import { yamlOf } from '../prove/rules/database';
+import { textOf } from '../guards/program';
 
 export type Props = Partial<present.StatefulDatabaseProps>;
 
@@ -15,7 +15,7 @@ export function program(props: Props = {}, { library = present, isConnected = tr
   const database = new library.StatefulDatabase(chart, 'db', { ...usual, ...props });
   const api = new kplus.Deployment(chart, 'api', { metadata: { name: 'api' }, containers: [{ image: 'shop:42' }] });
   if (isConnected) database.addDatabase('shop', shop).connect(api);
-  return yamlOf(Testing.synth(chart));
+  return textOf(Testing.synth(chart));
 }
 
 export function planned(before: string, after: string): { exitCode: number; lines: string[]; commands: string[] } {

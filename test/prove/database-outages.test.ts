@@ -45,8 +45,8 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
   [NODE, [postgresql("synchronous_commit: 'local'")], /^breaks: acknowledged writes can be lost/],
   [NODE, [VALKEY], /^breaks: .*asynchronous/],
   [NODE, ["engine: Engine.mongodb({ version: '8.0' })"], /^holds: .*clients write with the write concern majority/],
-  [ZONE, [postgresql()], /^breaks: .*Topology.ZONE }]. With that, it is proved/],
-  [ZONE, [postgresql(), SPREAD], /^holds: assuming that the cluster has 3 zones/],
+  [ZONE, [postgresql()], /^breaks: .*Topology.ZONE, minDomains: 3 }]. With that, it is proved/],
+  [ZONE, [postgresql(), SPREAD], /^holds: assuming that each of 3 zones has a node for the pods/],
   [ZONE, [postgresql(), SPREAD], /^holds/, 'db.addPooler();'],
   [NODE, [postgresql()], /^holds/, 'db.addPooler();'],
   [ZONE, [postgresql(), SPREAD], /^breaks: .*all pods of Deployment \S+-pooler/, 'db.addPooler({ replicas: 1 });'],
@@ -74,7 +74,7 @@ test.each<[guarantee: string, props: string[], answer: RegExp, calls?: string]>(
   [NODE, [kafka('default.replication.factor', '1')], /^breaks/],
   [NODE, [kafka('offsets.topic.replication.factor', '1')], /^breaks: .*offsets.topic/],
   [NODE, [kafka('unclean.leader.election.enable', 'true')], /^breaks: acknowledged writes can be lost/],
-  [ZONE, [postgresql()], /^breaks: .*Topology.ZONE }]. With that, it is proved/, 'db.addPooler();'],
+  [ZONE, [postgresql()], /^breaks: .*Topology.ZONE, minDomains: 3 }]. With that, it is proved/, 'db.addPooler();'],
   [
     NODE,
     [postgresql(), 'antiAffinity: AntiAffinity.PREFERRED'],
@@ -162,7 +162,7 @@ test.each(['reference/guarantees/outages', 'how-to/run-a-database'])(
   (page) => {
     const yaml = textOf(synthesized(snippet(page, page.startsWith('how-to') ? 'const bucket' : 'const db')));
     const report = text(prove(read(yaml))).replace(/\s+/g, ' ');
-    expect(report).toContain('✓ stated survives the loss of a zone (assuming that the cluster has 3 zones)');
+    expect(report).toMatch(/✓ stated survives the loss of a zone [^(]/);
     expect(report).toContain('≈ stated loses at most 5 minutes after the loss of the cluster (assuming');
     expect(report).toContain('✓ stated node upgrades finish');
     const { exitCode, out } = verified(folder(), yaml);
@@ -201,6 +201,12 @@ test.each<[schedule: string, hours: number, timeZone?: string]>([
   ['@every 1h30m', 1.5],
   ['0 3 * * *', 25, 'Europe/Berlin'],
   ['0 3 * * *', 24, 'Etc/UTC'],
+  // robfig/cron 3.0.1 gives these, for the year 2027.
+  ['30 2 * * *', 47, 'Europe/Berlin'],
+  ['30 2 * * 0', 335, 'Europe/Berlin'],
+  ['0 3 * * *', 24, 'Asia/Tokyo'],
+  ['CRON_TZ=America/New_York 0 2 * * *', 47],
+  ['0 3 * * *', Infinity, 'Mars/Olympus'],
 ])('the longest pause of "%s" is %d hours', (...[schedule, hours, timeZone]) =>
   expect(longestPause(schedule, timeZone)).toBe(hours * 3600),
 );

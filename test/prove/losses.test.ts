@@ -27,7 +27,7 @@ import {
   OUTAGE_EVENTS,
 } from '../../projenrc/results/measurements';
 import { DRILLED, RECORDED, SEARCHED } from '../../src/prove/losses/evidence';
-import { LOSSES } from '../../src/prove/losses/table';
+import { LOSSES } from '../../src/prove/loss-table';
 import { proveView } from '../../src/report/html/prove-view';
 import { json } from '../../src/report/json';
 import { planText } from '../../src/report/plan/text';

@@ -26,6 +26,10 @@ export interface Sample {
   pod?: object;
   spec?: object;
   readiness?: string;
+  /** The author's declaration. By default, the members fail over, by a majority if readiness needs one. */
+  failover?: string;
+  /** Replaces fields of the container. */
+  server?: object;
   budget?: object;
   /** One letter for each node: its zone. */
   zones?: string;
@@ -38,6 +42,8 @@ export function sample(lines: string, options: Sample = {}): string {
     pod,
     spec,
     readiness = 'self',
+    failover = { majority: 'majority', self: 'any-member' }[readiness] ?? '',
+    server,
     budget = { maxUnavailable: 1 },
     zones = '',
     others = [],
@@ -47,6 +53,7 @@ export function sample(lines: string, options: Sample = {}): string {
     name: 'db',
     image: 'registry.example/db:1.0',
     volumeMounts: [{ name: 'data', mountPath: '/data' }],
+    ...server,
   };
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   return textOf([
@@ -59,7 +66,14 @@ export function sample(lines: string, options: Sample = {}): string {
     {
       apiVersion: 'apps/v1',
       kind: 'StatefulSet',
-      metadata: { ...metadata, annotations: { [ANNOTATION]: lines, 'cdk8s-stateful/readiness': readiness } },
+      metadata: {
+        ...metadata,
+        annotations: {
+          [ANNOTATION]: lines,
+          'cdk8s-stateful/readiness': readiness,
+          ...(failover && { 'cdk8s-stateful/failover': failover }),
+        },
+      },
       spec: {
         serviceName: 'db',
         replicas,

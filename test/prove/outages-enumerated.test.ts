@@ -3,7 +3,7 @@ import { read } from './manifests';
 import { apart, constraint, HOSTNAME, sample, ZONE } from './outage-manifests';
 import { admitted } from '../../src/admission/admitted';
 import { kubernetesOf } from '../../src/environment/kubernetes';
-import { afterLoss } from '../../src/prove/outages/ready-after-loss';
+import { directAnswer } from '../../src/prove/stated';
 import { subjectOf } from '../../src/subject';
 
 interface Rules {
@@ -76,7 +76,8 @@ test.each(['ab', 'aab', 'abc', 'aabb', 'aaabc', 'aabbcc'])('nodes in the zones %
         ] as const) {
           const left = replicas - Math.max(...all.flatMap((pods) => [...countsBy(key, zones, pods).values()]));
           for (const pods of [left, left + 1].filter(Boolean)) {
-            const { verdict } = afterLoss({ pods }, place, subject, manifests);
+            const stated = { id: 'stated/ready-after-loss', pods, outage: place } as const;
+            const { verdict } = directAnswer({ stated, subject, manifests })!;
             const right = pods <= left ? 'holds' : 'breaks';
             const found = { replicas, apartBy, spreads, place, pods };
             expect({ ...found, verdict: verdict === 'undecided' ? right : verdict }).toEqual({

@@ -63,12 +63,17 @@ const IN_MEMORY = { volumes: [{ name: 'data', emptyDir: {} }] };
 test.each<[why: string, line: string, options: Sample, answer: RegExp]>([
   ['anti-affinity needs no nodes', NODE_LINE, { pod: apart(HOSTNAME) }, /^holds: in any cluster/],
   ['no rule', NODE_LINE, {}, /^breaks: .*db-0, db-1 and db-2 on node-0.*podAntiAffinity.*With that, it is proved/],
-  ['a spread over nodes', NODE_LINE, { pod: spread(HOSTNAME) }, /^holds: assuming that the cluster has 3 nodes/],
+  ['a spread over nodes', NODE_LINE, { pod: spread(HOSTNAME) }, /^holds: assuming that there are 3 nodes for the pods/],
   ['a spread over two nodes', NODE_LINE, { pod: spread(HOSTNAME), zones: 'ab' }, /^breaks: .*1 of 3 pods are left/],
   ['a volume on each node', NODE_LINE, { zones: 'abc', others: localVolumes(0, 1, 2) }, /^holds/],
   ['two volumes on a node', NODE_LINE, { zones: 'abc', others: localVolumes(0, 0, 2) }, /^breaks: .*on n0/],
   ['too few pods', NODE_LINE, { replicas: 2, pod: apart(HOSTNAME) }, /^breaks: .*write replicas: 3/],
-  ['a spread over zones', ZONE_LINE, { pod: spread(ZONE) }, /^holds: assuming that the cluster has 3 zones/],
+  [
+    'a spread over zones',
+    ZONE_LINE,
+    { pod: spread(ZONE) },
+    /^holds: assuming that each of 3 zones has a node for the pods/,
+  ],
   ['minDomains', ZONE_LINE, { pod: spread(ZONE, { minDomains: 3 }) }, /^holds: in any cluster/],
   ['two described zones', ZONE_LINE, { pod: spread(ZONE), zones: 'aabb' }, /^breaks: .*db-0 and db-2 in a; db-1 in b/],
   ['a skew of 2', ZONE_LINE, { pod: spread(ZONE, { maxSkew: 2 }) }, /^breaks: .*maxSkew: 1.*With that, it is proved/],
@@ -126,7 +131,7 @@ test.each<[why: string, line: string, options: Sample, answer: RegExp]>([
     { replicas: 100, pod: spread(ZONE) },
     /^breaks: .*34 pods in/,
   ],
-  ['three members', SURVIVES, { ...VOTING, pod: spread(ZONE) }, /^holds: .*a majority of 3 members/],
+  ['three members', SURVIVES, { ...VOTING, pod: spread(ZONE) }, /^holds: .*a majority of the members has each write/],
   ['four members', SURVIVES, { ...VOTING, replicas: 4, pod: spread(ZONE) }, /^breaks: .*no majority of 4.*replicas: 5/],
   [
     'a probe that needs a majority',
@@ -134,11 +139,16 @@ test.each<[why: string, line: string, options: Sample, answer: RegExp]>([
     { ...VOTING, pod: spread(ZONE), zones: 'aabb' },
     /^breaks: .*no majority of 3/,
   ],
-  ['pods that need no others', SURVIVES, { pod: spread(ZONE), zones: 'aabb' }, /^holds: .*one ready pod/],
+  ['pods that need no others', SURVIVES, { pod: spread(ZONE), zones: 'aabb' }, /^holds: .*each member has each write/],
   ['a fixed primary', SURVIVES, { readiness: 'ordinal-0', pod: spread(ZONE) }, /^breaks: .*depend on db-0/],
   ['zonal volumes', UPGRADES, { pod: apart(HOSTNAME), zones: 'abc' }, /^holds/],
   ['local volumes', UPGRADES, { zones: 'abc', others: localVolumes(0, 1, 2) }, /^breaks: only n0 reaches/],
-  ['a class of local volumes', UPGRADES, { others: [storageClass('rancher.io/local-path')] }, /^breaks: only/],
+  [
+    'a class of local volumes',
+    UPGRADES,
+    { others: [storageClass('rancher.io/local-path')] },
+    /^breaks: the volumes of the storage class disk do not outlive their node/,
+  ],
   ['no eviction', UPGRADES, { budget: { minAvailable: 3 } }, /^breaks: .*maxUnavailable: 1. With that, it is proved/],
   ['a named node', UPGRADES, { pod: { nodeSelector: { [HOSTNAME]: 'n0' } }, zones: 'ab' }, /^breaks: .*by its name/],
   ['a crowded spread', UPGRADES, { replicas: 12, pod: spread(HOSTNAME), zones: 'abc' }, /^undecided/],
@@ -194,7 +204,7 @@ describe('plan', () => {
 
   test.each<[string, string, string, RegExp[]]>([
     ['the spread goes', spreadWith({}), sample(ZONE_LINE), [/^BREAKS db does not keep/]],
-    ['the spread comes', sample(''), spreadWith({}), [/^WARNING .*only for new volumes/]],
+    ['the spread comes', sample(''), spreadWith({}), [/^WARNING .*only for new pods and volumes/]],
     ['a zone becomes a node', spreadWith({}), sample(NODE_LINE, { pod: spread(ZONE) }), [/^WARNING .*is removed/]],
     [
       'a scale-down under Parallel',

@@ -753,7 +753,7 @@ describe('an assumed cluster', () => {
       zones({
         pod: `topologySpreadConstraints: [{whenUnsatisfiable: DoNotSchedule, maxSkew: 1, minDomains: 3, ${IN_ZONE}, ${OWN}}]`,
       }),
-    ).toEqual([0, 1, 2, 0]);
+    ).toEqual([0, 1, 2, 0, 1, 2]);
     expect(zones({ pod: anti(`${IN_ZONE}, labelSelector: {matchLabels: {app: other}}`) })).toEqual([0, 0, 0, 0]);
   });
 

@@ -206,18 +206,18 @@ test('a wrong serviceName is reported with commands that show it', () => {
   ]);
 });
 
-describe('advice keeps the words that stored snapshots have', () => {
+describe('the advice of a replay', () => {
   const problemsOf = (manifest: string, options: ReplayOptions) =>
     replay(read(manifest), options).troubles!.map(({ problem }) => problem);
 
   test('for a wrong serviceName', () => {
     const [problem] = problemsOf(web('', { serviceName: 'web' }), { scenario: 'bootstrap' });
-    expect(problem).toContain('--cascade=orphan first, which keeps pods and claims; ');
+    expect(problem).toContain('--cascade=orphan first, which keeps pods and PVCs; ');
   });
 
   test('for a new major version', () => {
     const manifest = web('', { image: 'postgres:16' }).replace(/\b80\b/g, '5432');
     const problems = problemsOf(manifest, { scenario: 'roll-image', image: 'postgres:17' });
-    expect(problems.join()).toContain('pg_dumpall and restore into a new set, or');
+    expect(problems.join()).toContain('pg_dumpall and restore into a new StatefulSet, or');
   });
 });

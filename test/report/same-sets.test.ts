@@ -1,7 +1,7 @@
 /** Goal: where sets of one name share a report, each of its statements holds for all of them. */
 import { cell, report, set } from './fixture';
 import type { Diagnostic } from '../../src/manifest/diagnostic';
-import { LOSSES, type LossTable } from '../../src/prove/losses/table';
+import { LOSSES, type LossTable } from '../../src/prove/loss-table';
 import type { SetReport } from '../../src/prove/report';
 import { junit } from '../../src/report/ci/junit';
 import { proveMarkdown } from '../../src/report/prove/markdown';

@@ -1,5 +1,6 @@
 import { ApiObject, ApiObjectMetadataDefinition, Size } from 'cdk8s';
 import { Construct } from 'constructs';
+import { Failover } from './options/failover';
 import { addDisruptionBudget, defaultBudget } from './budget';
 import {
   requireAcceptance,
@@ -31,7 +32,12 @@ import { HELPERS } from '../../images/helpers';
 import { refuse } from '../validation/refuse';
 import { addGrowth, requireRoomToGrow, SidecarOptions } from './volume-growth';
 import { selectorOf } from './workload-selector';
-import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
+import {
+  ACCEPT_ANNOTATION,
+  CONFIGURATION_ANNOTATION,
+  READINESS_ANNOTATION,
+  FAILOVER_ANNOTATION,
+} from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { rememberCreation } from '../render/creations';
 import { metadataFor, plainObject } from '../render/plain-object';
@@ -347,6 +353,20 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public require(...guarantees: Guarantee[]): void {
     requireGuarantees(this, guarantees);
     addGuarantees(this.metadata, guarantees);
+  }
+
+  /**
+   * Declares that the members replicate each write and fail over by themselves, which no manifest shows for a server of
+   * your own. `Guarantee.survives` needs that, and prints it as its assumption. It restarts no pod.
+   *
+   * @param failover the members that have a write before it is acknowledged
+   */
+  public declareFailover(failover: Failover): void {
+    if (!Object.values(Failover).includes(failover))
+      throw new Error(
+        `${this.node.path}: declareFailover has ${failover}, which is not known. Write Failover.MAJORITY or Failover.ANY_MEMBER.`,
+      );
+    this.metadata.addAnnotation(FAILOVER_ANNOTATION, failover);
   }
 
   /**

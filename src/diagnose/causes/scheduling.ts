@@ -1,4 +1,5 @@
 /** Pods that cannot be scheduled: the scheduler's reasons, and the steps that remove them. */
+import { placeOfVolume } from '../../environment/volume-place';
 import { readOnlyStep, manualRemedy, namesText, NOT_KNOWN, templateChange, thenDelete } from './advice';
 import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
 import { firstAnswer, isLate, quoted } from './cause';
@@ -20,7 +21,7 @@ import { isReady, liveContainers, nodeNameOf, podPhase, requestIn, startOf } fro
 import { commonStatus, conditionOf, nodeStatus } from '../live/status';
 import {
   claimsOfPod,
-  isLocalVolume,
+  asClusterVolume,
   nodesReaching,
   nodeAffinityTerms,
   volumesOfPod,
@@ -215,7 +216,7 @@ const crowdedVolume: Explanation = (context, message) => {
   const beside = others.filter((each) => reaching.some((node) => objectName(node) === nodeNameOf(each)));
   // Otherwise a node is missing or closed, and the volume is where it belongs.
   const isCrowded = beside.length > 0 && !/Insufficient|unschedulable|Too many|taint(?! \{node-role)/.test(message);
-  const place = volumesOfPod(context).some(isLocalVolume) ? 'node' : 'zone';
+  const place = volumesOfPod(context).map(asClusterVolume).map(placeOfVolume).includes('node') ? 'node' : 'zone';
   const terms = podSpec(pod).affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   // Another node in the same zone helps then.
   const isByNode =

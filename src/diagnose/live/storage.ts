@@ -1,6 +1,6 @@
 /** The claims and volumes of a pod, and the nodes that reach them. */
 import { conditionOf } from './status';
-import type { ClusterNode } from '../../environment';
+import { type ClusterNode, readVolume, type Volume } from '../../environment';
 import { matchesTerms } from '../../environment/placement/node-selection';
 import { typed } from '../../manifest/api/typed';
 import type { NodeSelectorTerm } from '../../manifest/api/types';
@@ -30,15 +30,7 @@ export const zoneLabelsOf = (volume: JsonObject): { key: string; values: string[
     .filter(([key]) => /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/.test(key))
     .map(([key, value]) => ({ key: key.replace('failure-domain.beta', 'topology'), values: value.split('__') }));
 
-/** Whether a volume names its node. Drivers of local disks have keys of their own, such as `topology.topolvm.io/node`. */
-export function isLocalVolume(volume: JsonObject): boolean {
-  const namesNode = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): boolean =>
-    [...matchExpressions, ...matchFields].some(
-      ({ key, operator, values = [] }) =>
-        operator === 'In' && values.length === 1 && /(?:hostname|node|node-?(?:name|id)|^metadata\.name)$/i.test(key),
-    );
-  return nodeAffinityTerms(volume).length === 1 && nodeAffinityTerms(volume).every(namesNode);
-}
+export const asClusterVolume = (raw: JsonObject): Volume => readVolume({ name: objectName(raw), raw });
 
 export const asClusterNode = (node: JsonObject): ClusterNode => ({
   name: objectName(node),

@@ -5,6 +5,7 @@ import type { Declared } from '../live/declared';
 import type { LiveObjects } from '../live/objects';
 import type { Workload } from '../live/workload';
 import type { PromiseVerdict } from '../report';
+import type { Fact } from '../../prove/evidence';
 
 /** A running StatefulSet, as the API server has it and as `prove` reads it. */
 export interface Promiser extends Declared {
@@ -22,6 +23,8 @@ export interface Check {
   readonly verdict: PromiseVerdict;
   readonly why: Sentence;
   readonly steps?: readonly PromiseStep[];
+  /** The facts of `prove`, for the running objects. */
+  readonly evidence?: readonly Fact[];
 }
 
 export const holds = (why: Sentence): Check => ({ verdict: 'holds', why });

@@ -5,7 +5,7 @@
 import type { Step } from '../../advice/step';
 import { broken, type Check, lacks, type Promiser } from './check';
 import { orderGuardCheck, protectionCheck } from './guards';
-import { type AdviceFor, lossCheck, placeCheck, upgradeCheck } from './outages';
+import { type AdviceFor, lossCheck, placeCheck, upgradeCheck, withEvidence } from './outages';
 import { afterPatroniEdits } from './patroni-edits';
 import { provedCheck, searchedCheck } from './searched';
 import {
@@ -50,12 +50,12 @@ export function promisesOf(
 ): PromiseCheck[] {
   const shown = new Set(repair.map(keyOf));
   let hasMoved = false;
-  return checksOf(live, workload, kinds).map(({ id, promise, verdict, why, steps: all = [] }) => {
+  return checksOf(live, workload, kinds).map(({ id, promise, verdict, why, evidence, steps: all = [] }) => {
     const moves = all.some((step) => step.moves);
     const steps = moves && hasMoved ? [AGAIN] : all.filter((step) => !shown.has(keyOf(step)));
     hasMoved ||= moves;
     for (const step of steps) shown.add(keyOf(step));
-    return { id, promise, verdict, why, steps: repairSteps(steps) };
+    return { id, promise, verdict, why, ...(evidence && { evidence }), steps: repairSteps(steps) };
   });
 }
 
@@ -87,7 +87,13 @@ function statedCheck(stated: Stated, set: Promiser): Check {
   if (lacksPods) return lacks('pods');
   if (isSearched(stated.id)) return searchedCheck(stated, set);
   const adviceFor: AdviceFor = (line) => provedCheck(line, set).steps ?? [];
-  if (stated.id === 'stated/node-upgrades-finish') return upgradeCheck(stated, set, adviceFor);
+  if (stated.id === 'stated/node-upgrades-finish')
+    return withEvidence(stated, set, upgradeCheck(stated, set, adviceFor));
   const check = stated.id === 'stated/loses-at-most' ? lossCheck : placeCheck;
-  return afterPatroniEdits(set, check(stated, set, adviceFor), (edited) => check(stated, edited, () => []));
+  const declared = check(stated, set, adviceFor);
+  return withEvidence(
+    stated,
+    set,
+    afterPatroniEdits(set, declared, (edited) => check(stated, edited, () => [])),
+  );
 }

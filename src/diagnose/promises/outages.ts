@@ -1,4 +1,14 @@
 /** The guarantees about outages: the answers of `prove`, for the pods, standbys and backups that there are now. */
+import { podSpec } from '../../manifest/workloads';
+import { selects } from '../../manifest/selector';
+import { typed } from '../../manifest/api/typed';
+import { inProse } from '../../base/format';
+import { perObject } from '../../manifest/per-object';
+import { canShareNode } from '../../prove/facts/evictions';
+import { poolersOf } from '../../prove/facts/poolers';
+import { afterLossNow } from '../../prove/facts/running';
+import { lostPlace } from '../../prove/facts/fact';
+import { directAnswer } from '../../prove/stated';
 import { backupCheck, resumeSteps } from './backups';
 import { allOf, broken, type Check, holds, lacks, type Promiser, unknown } from './check';
 import { isKeptIn, podContext, runningOf, spreadSteps } from './placement';
@@ -7,22 +17,18 @@ import type { Step } from '../../advice/step';
 import type { Place } from '../../environment/outages/ground';
 import { limitOf } from '../../environment/outages/limit';
 import { groundOfServers } from '../../subject/grounds';
-import { objectName } from '../../manifest/metadata';
+import { objectName, labelsOf } from '../../manifest/metadata';
+import type { WrittenObject } from '../../manifest/objects';
 import type { Stated } from '../../manifest/stated';
 import { lastCopyAfter } from '../../prove/losses';
-import type { DirectAnswer } from '../../prove/outages/answer';
-import { afterLossNow } from '../../prove/outages/running';
-import { DESCRIPTIONS } from '../../prove/stated';
-import { lostPlace } from '../../prove/stated/outages';
+import { assumptionsIn, type DirectAnswer } from '../../prove/outages/answer';
 import { type Subject, subjectWith } from '../../subject';
 import { databaseOf, isDatabase } from '../../subject/database';
-import { helperPods } from '../../subject/pod-groups';
-import { namesText, readOnlyStep } from '../causes/advice';
+import { readOnlyStep } from '../causes/advice';
 import { listsAll } from '../live/listing';
 import { hasPatroni, isPatroniPrimary, isPausedByHand, synchronousStandbys } from '../live/patroni';
 import { isReady, revisionOfPod } from '../live/pod';
 import { setStatus } from '../live/status';
-import { isLocalVolume, volumesOfPod } from '../live/storage';
 import { blockingBudget, budgetSteps, budgetText } from '../workloads/budget';
 import { resumePatroni } from '../workloads/paused-patroni';
 import { restoreAccess, staleLock } from '../workloads/stale-lock';
@@ -31,12 +37,25 @@ import { restoreAccess, staleLock } from '../workloads/stale-lock';
 export type AdviceFor = (stated: Stated) => readonly Step[];
 
 const answerOf = (stated: Stated, subject: Subject, { manifests }: Promiser): DirectAnswer =>
-  DESCRIPTIONS[stated.id].answer!(stated, subject, manifests);
+  directAnswer({ stated, subject, manifests })!;
 
-const asItRuns = (set: Promiser): Subject => ({ ...set.subject, running: runningOf(set) });
+const asItRuns = perObject((set: Promiser): Subject => ({ ...set.subject, running: runningOf(set) }));
+
+/** The facts about the running objects, with the assumptions beside a tick. The age of the backups is read instead. */
+export function withEvidence(stated: Stated, set: Promiser, check: Check): Check {
+  const evidence = answerOf(stated, asItRuns(set), set).evidence.filter(
+    ({ name, state }) => name !== 'backups' || state !== 'assumed',
+  );
+  const assumes = check.verdict === 'holds' ? assumptionsIn(evidence) : [];
+  return {
+    ...check,
+    evidence,
+    why: assumes.length === 0 ? check.why : `${check.why} (assuming that ${inProse(assumes)})`,
+  };
+}
 
 function checkOf(answer: DirectAnswer, steps: () => readonly Step[]): Check {
-  if (answer.verdict === 'undecided') return unknown(answer.why);
+  if (answer.verdict === 'undecided') return unknown(`${answer.why}. To decide it: ${answer.advice}`);
   return answer.verdict === 'holds' ? holds(answer.why) : broken(answer.why, steps());
 }
 
@@ -54,17 +73,22 @@ function placementSteps(stated: Stated, set: Promiser, place: Place, adviceFor: 
   if (running.servers.length < subject.replicas) return repairPods(set);
   const byRules = answerOf(stated, subject, set);
   const later = { words: 'once the pods have these rules, run diagnose again: it prints the commands that move them' };
-  if (byRules.verdict === 'undecided')
-    return [{ words: `give the pods a required rule that keeps them in different ${place}s` }, later];
-  if (byRules.verdict === 'breaks') return [...adviceFor(stated), later];
+  if (byRules.verdict === 'undecided') return [{ words: byRules.advice }, later];
+  if (byRules.verdict === 'breaks') {
+    const isOfPlacement = byRules.evidence.some(({ name, isAgainst }) => isAgainst && name === 'placement');
+    const proved = adviceFor(stated);
+    const advice = proved.length === 0 && byRules.advice !== undefined ? [{ words: byRules.advice }] : proved;
+    return isOfPlacement ? [...advice, later] : advice;
+  }
   const { updateRevision } = setStatus(workload.object);
   const hasOldRules = subject.partition > 0 && workload.pods.some((pod) => revisionOfPod(pod) !== updateRevision);
   if (hasOldRules) return [{ words: 'lower the partition to 0' }, later];
-  const pooler = helperPods(subject, manifests).find(({ role }) => role === 'pooler');
-  const isPoolerCrowded = pooler && afterLossNow({ pods: 1 }, place, running.pooler, subject).verdict === 'breaks';
+  const crowded = poolersOf(subject, manifests).filter(
+    ({ labels }) => afterLossNow({ pods: 1 }, place, running.podsWith(labels), subject).isAgainst,
+  );
   return [
     ...spreadSteps(set, place, limitOf(groundOfServers(subject, manifests, subject.replicas), place, true).most),
-    ...(isPoolerCrowded ? [{ words: `make sure that ${pooler.title} has ready pods in two ${place}s` }] : []),
+    ...crowded.map(({ title }) => ({ words: `make sure that ${title} has ready pods in two ${place}s` })),
   ];
 }
 
@@ -124,7 +148,7 @@ export function lossCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor): 
   // Without a synchronous standby, the database keeps writes as a single server does.
   const subject = standby?.verdict === 'broken' ? subjectWith(running, 1) : running;
   const answer = answerOf(stated, subject, set);
-  if (answer.verdict === 'undecided') return unknown(answer.why);
+  if (answer.verdict === 'undecided') return checkOf(answer, () => []);
   if (answer.verdict === 'breaks') {
     if (!listsAll(live, 'CronJob') && lastCopyAfter(outage, subject, manifests).isNeeded) return lacks('CronJobs');
     if (answerOf(stated, set.subject, set).verdict !== 'holds') {
@@ -136,7 +160,7 @@ export function lossCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor): 
       : broken(answer.why, placementSteps(stated, set, lostPlace(stated), adviceFor));
   }
   if (answer.figures.seconds === 0)
-    return holds([answer.why, ...(standby?.verdict === 'holds' ? [standby.why] : [])].join(': '));
+    return holds(standby?.verdict === 'holds' ? `no acknowledged write is lost: ${standby.why}` : answer.why);
   return backupCheck(set, lastCopyAfter(outage, subject, manifests).copy!, seconds);
 }
 
@@ -146,17 +170,36 @@ export function upgradeCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor
   const isWhole = runningOf(set).servers.length >= subject.replicas;
   if (budget !== undefined)
     return broken(budgetText(budget), isWhole ? budgetSteps(workload, budget) : repairPods(set));
-  const contexts = workload.pods.map((pod) => podContext(set, pod));
-  const tied = contexts.filter((context) => volumesOfPod(context).some(isLocalVolume)).map(({ name }) => name);
-  if (tied.length > 0)
-    return broken(`the volumes of ${namesText(tied)} are tied to their nodes`, [
-      { words: 'use a storage class whose volumes can move to another node, or upgrade the nodes in place' },
-    ]);
+  const answer = answerOf(stated, asItRuns(set), set);
+  const isUneven =
+    answer.evidence.some(({ name, isAgainst }) => isAgainst && name === 'moves') &&
+    answer.verdict === 'breaks' &&
+    answer.advice === undefined;
+  const steps = (): readonly Step[] => {
+    if (!isUneven) return answer.verdict === 'breaks' && answer.advice ? [{ words: answer.advice }] : adviceFor(stated);
+    if (!isWhole) return repairPods(set);
+    return spreadSteps(
+      set,
+      'zone',
+      limitOf(groundOfServers(subject, set.manifests, subject.replicas), 'zone', true).most,
+    );
+  };
+  const lacksVolumes = workload.pods.some((pod) => isKeptIn('node', podContext(set, pod)) === undefined);
   return allOf(
     listsAll(live, 'PodDisruptionBudget') ? undefined : lacks('PodDisruptionBudgets'),
-    contexts.some((context) => isKeptIn('node', context) === undefined)
-      ? lacks('nodes and the PersistentVolumes')
-      : undefined,
-    checkOf(answerOf(stated, subject, set), () => adviceFor(stated)),
+    lacksVolumes ? lacks('nodes and the PersistentVolumes') : undefined,
+    answer.verdict === 'breaks' ? undefined : otherBudgetCheck(set),
+    checkOf(answer, steps),
   );
+}
+
+/** A budget that allows an eviction by its spec allows none while its pods are not ready. */
+function otherBudgetCheck({ live, subject }: Promiser): Check | undefined {
+  const budget = live.ofKind('PodDisruptionBudget').find(({ raw, namespace }) => {
+    const { spec, status } = typed(raw, 'PodDisruptionBudget');
+    const isHeld = ({ raw: pod }: WrittenObject): boolean =>
+      selects(spec?.selector, labelsOf(pod)) && isReady(pod) && canShareNode(subject, podSpec(pod));
+    return status !== undefined && !status.disruptionsAllowed && live.ofKind('Pod', namespace).some(isHeld);
+  });
+  return budget && broken(budgetText(budget), [{ words: `repair the pods that ${budget.name} selects` }]);
 }

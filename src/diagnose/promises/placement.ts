@@ -1,12 +1,13 @@
 /** Where the pods and volumes of a running StatefulSet are, and the steps that spread them. */
+import { podSpec } from '../../manifest/workloads';
+import { selects } from '../../manifest/selector';
 import type { Promiser, PromiseStep } from './check';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import type { Place } from '../../environment/outages/ground';
 import { ZONE_KEYS } from '../../environment/profile';
-import type { JsonObject } from '../../manifest/json';
+import { isObject, type JsonObject } from '../../manifest/json';
 import { labelsOf, objectName } from '../../manifest/metadata';
-import { databaseOfTask } from '../../subject/database/parts';
 import { type PlacedPod, podsByPlace, type Running } from '../../subject/running';
 import { contextOf } from '../causes';
 import { podDeletion } from '../causes/advice';
@@ -14,7 +15,15 @@ import type { PodContext } from '../causes/cause';
 import { ordinalIn } from '../live/metadata';
 import { isPatroniPrimary, synchronousStandbys } from '../live/patroni';
 import { isReady, nodeNameOf } from '../live/pod';
-import { isNodeDown, nodeAffinityTerms, nodesReaching, volumesOfPod, zoneLabelsOf } from '../live/storage';
+import {
+  isNodeDown,
+  nodeAffinityTerms,
+  nodesReaching,
+  volumesOfPod,
+  zoneLabelsOf,
+  volumeNameOf,
+  asClusterVolume,
+} from '../live/storage';
 import { moveVolume } from '../causes/new-volume';
 
 export const podContext = ({ live, workload }: Promiser, pod: JsonObject): PodContext =>
@@ -44,22 +53,35 @@ function placed(set: Promiser, pods: readonly JsonObject[]): PlacedPod[] {
       name: objectName(pod),
       node: nodeNameOf(pod),
       zone: zoneIn(nodeOf(pod)) ?? zoneIn(pod) ?? zoneOfVolumes(podContext(set, pod)),
+      staysInZone: zoneOfVolumes(podContext(set, pod)) !== undefined,
     }));
 }
 
 export function runningOf(set: Promiser): Running {
   const { live, workload, subject } = set;
   const isWanted = (pod: JsonObject): boolean => (ordinalIn(objectName(pod)) ?? 0) < subject.start + subject.replicas;
-  const pooler = live
-    .ofKind('Pod', subject.namespace)
-    .filter(({ raw }) => databaseOfTask(raw, 'pooler') === subject.name);
+  const pods = workload.pods.filter(isWanted);
   const byOrdinal = (a: PlacedPod, b: PlacedPod): number => (ordinalIn(a.name) ?? 0) - (ordinalIn(b.name) ?? 0);
   return {
-    servers: placed(set, workload.pods.filter(isWanted)).sort(byOrdinal),
-    pooler: placed(
-      set,
-      pooler.map(({ raw }) => raw),
-    ),
+    servers: placed(set, pods).sort(byOrdinal),
+    podsWith: (matchLabels) =>
+      placed(
+        set,
+        live
+          .ofKind('Pod', subject.namespace)
+          .map(({ raw }) => raw)
+          .filter((pod) => selects({ matchLabels }, labelsOf(pod))),
+      ),
+    volumesOf(name) {
+      const volumes = pods.map((pod) => {
+        const claim = podSpec(pod).volumes?.find((volume) => volume.name === name)?.persistentVolumeClaim?.claimName;
+        return live.find(
+          'PersistentVolume',
+          volumeNameOf(live.find('PersistentVolumeClaim', claim ?? '', subject.namespace) ?? {}),
+        );
+      });
+      return volumes.length > 0 && volumes.every(isObject) ? volumes.map(asClusterVolume) : undefined;
+    },
   };
 }
 

@@ -4,7 +4,6 @@
  */
 import { type Ground, nameOfPlace, type Place, placeOf, placesIn } from './ground';
 import type { ClusterNode } from '..';
-import { plural } from '../../base/format';
 import { reaches } from '../placement/storage';
 
 export interface Limit {
@@ -13,8 +12,8 @@ export interface Limit {
   readonly rule?: string;
   /** Present if a spread gives the limit. */
   readonly spread?: { readonly maxSkew: number; readonly domains: number };
-  /** Present if the limit needs nodes that nobody has described, such as `3 zones`. */
-  readonly assumes?: string;
+  /** Present if the limit needs so many nodes or zones that nobody has described. */
+  readonly assumes?: { readonly count: number; readonly place: Place };
 }
 
 interface SpreadLimit extends Limit {
@@ -42,7 +41,7 @@ function spreadLimits({ pods, nodes, topology, rooms, isAssumed }: Ground, mayAs
       most: mostBySpread(pods, maxSkew, domains),
       rule: `the required spread over ${place}s`,
       spread: { maxSkew, domains },
-      ...(isAssumed && domains > minDomains && { assumes: plural(domains, place) }),
+      ...(isAssumed && domains > minDomains && { assumes: { count: domains, place } }),
     };
   });
 }

@@ -15,6 +15,30 @@ export interface Setup {
 /** Gets a value in lower case, and all parameters of the server. */
 export type ValueTest = (value: string, given: ReadonlyMap<string, string>) => boolean;
 
+/**
+ * What a harmful value does to the guarantees about outages.
+ *
+ * - `corrupts`: a power cut can damage old data too.
+ * - `unwritten`: a write is acknowledged while it is only in the server's memory.
+ * - `unsynced`: it is acknowledged before it is on the disk.
+ * - `unreplicated`: it is acknowledged before a second server has it.
+ * - `needsAll`: some writes are refused while any one server is down.
+ * - `noFailover`: no other server takes over.
+ * - `noBackups`: the backups stop, or cannot be restored.
+ * - `unknown`: the scripts of a `StatefulDatabase` may no longer do their work.
+ */
+export const RISKS = [
+  'corrupts',
+  'unwritten',
+  'unsynced',
+  'unreplicated',
+  'needsAll',
+  'noFailover',
+  'noBackups',
+  'unknown',
+] as const;
+export type Risk = (typeof RISKS)[number];
+
 /** Values that a server accepts, and that harm its failover, its backups or its data. */
 export interface Hazard {
   /** The alternatives of a regular expression, between spaces. */
@@ -27,6 +51,8 @@ export interface Hazard {
   readonly images?: RegExp;
   /** A clause. */
   readonly harm: string;
+  /** Absent if it changes no guarantee about outages. */
+  readonly risks?: readonly Risk[];
   /** A clause. By default, the advice is to leave the parameter out. */
   readonly advice?: string;
 }

@@ -18,10 +18,16 @@ function flatten(name: string, value: Json | undefined): Assignment[] {
 const SERVER: readonly Hazard[] = [
   {
     names: 'storage.dbPath',
+    risks: ['unknown'],
     when: unless(/^\/data\/db(\/|$)/),
     harm: 'the volume is at /data/db, and other directories are lost with the pod',
   },
-  { names: 'storage.engine', when: unless(/^wiredtiger$/), harm: 'only WiredTiger keeps the data on the volume' },
+  {
+    names: 'storage.engine',
+    risks: ['corrupts'],
+    when: unless(/^wiredtiger$/),
+    harm: 'only WiredTiger keeps the data on the volume',
+  },
   { names: 'storage.journal.enabled', harm: 'the journal is always on, and a server with this option does not start' },
   {
     names: 'storage.syncPeriodSecs setParameter.syncdelay',
@@ -30,6 +36,7 @@ const SERVER: readonly Hazard[] = [
   },
   {
     names: 'storage.wiredTiger.engineConfig.configString',
+    risks: ['unsynced'],
     when: matches(linear(/log=\([^)]*enabled=false|checkpoint_sync=false|method=none/)),
     harm: 'the files are not synced, so a power cut loses acknowledged writes',
   },
@@ -40,28 +47,42 @@ const SERVER: readonly Hazard[] = [
   },
   {
     names: 'setParameter.cursorTimeoutMillis',
+    risks: ['noBackups'],
     when: isLimitBelow(10_000),
     harm: 'a dump loses its cursor while it writes a batch',
     advice: 'write at least 10000',
   },
   {
     names: 'setParameter.enableLocalhostAuthBypass',
+    risks: ['noBackups'],
     when: isFalse,
     harm: 'servers with new volumes cannot create the replica set or its first user, also for a restore',
   },
   {
     names: 'setParameter.authenticationMechanisms',
+    risks: ['unknown'],
     when: unless(/scram-sha/),
     harm: 'accounts and backups log in with SCRAM',
     advice: 'add SCRAM-SHA-256',
   },
   {
     names: 'net.tls.allowConnectionsWithoutCertificates',
+    risks: ['unknown'],
     when: isFalse,
     harm: 'probes, accounts and backups have no client certificate',
   },
-  { names: 'net.port', when: unless(/^27017$/), harm: 'probes, members and backups use the port 27017' },
-  { names: 'net.bindIpAll', when: isFalse, harm: 'other members and backups need the address of the pod' },
+  {
+    names: 'net.port',
+    risks: ['unknown'],
+    when: unless(/^27017$/),
+    harm: 'probes, members and backups use the port 27017',
+  },
+  {
+    names: 'net.bindIpAll',
+    risks: ['unknown'],
+    when: isFalse,
+    harm: 'other members and backups need the address of the pod',
+  },
   {
     names: 'net.maxIncomingConnections',
     when: isLimitBelow(50),

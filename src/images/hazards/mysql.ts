@@ -25,15 +25,26 @@ function normalize(assignment: Assignment): Assignment[] {
   return [[plain, (modifier === 'enable') === (value !== '0') ? 'ON' : 'OFF']];
 }
 
+const UNFLUSHED = 'commits are acknowledged before they are on the disk, so a power cut loses the last of them';
+
 const DURABILITY: readonly Hazard[] = [
   {
     names: 'innodb_flush_log_at_trx_commit',
-    when: matches(/^\+?0*[02]$/),
+    risks: ['unwritten'],
+    when: matches(/^\+?0+$/),
     needs: ['isOwn'],
-    harm: 'commits are acknowledged before they are on the disk, so a power cut loses the last of them',
+    harm: UNFLUSHED,
+  },
+  {
+    names: 'innodb_flush_log_at_trx_commit',
+    risks: ['unsynced'],
+    when: matches(/^\+?0*2$/),
+    needs: ['isOwn'],
+    harm: UNFLUSHED,
   },
   {
     names: 'sync_binlog',
+    risks: ['unsynced'],
     when: isNotOne,
     needs: ['isOwn'],
     harm: 'after a power cut, the binary log can lack commits that the tables or the replicas have',
@@ -41,29 +52,39 @@ const DURABILITY: readonly Hazard[] = [
   },
   {
     names: 'innodb_doublewrite',
+    risks: ['corrupts'],
     when: matches(/^(off|false|no|0|detect_only)$/),
     harm: 'a power cut can leave torn pages that no recovery repairs',
   },
   {
     names: 'innodb_flush_method',
+    risks: ['corrupts', 'unsynced'],
     when: matches(/^(nosync|littlesync|2|3)$/),
     harm: 'files are not synced, so a power cut can corrupt the database',
   },
-  { names: 'debug_no_sync', when: isOn, harm: 'files are not synced, so a power cut can corrupt the database' },
+  {
+    names: 'debug_no_sync',
+    risks: ['corrupts', 'unsynced'],
+    when: isOn,
+    harm: 'files are not synced, so a power cut can corrupt the database',
+  },
   {
     names: 'innodb_force_recovery',
+    risks: ['corrupts'],
     when: isBelow(Infinity),
     harm: 'InnoDB skips parts of its recovery and may refuse writes, and from 4 on it can corrupt its files',
     advice: 'set it only while you rescue data, after a copy of the volume',
   },
   {
     names: '(default|enforce)_storage_engine',
+    risks: ['unreplicated', 'unsynced', 'noBackups'],
     when: unless(/^(innodb)?$/),
     needs: ['isOwn'],
     harm: 'only tables of InnoDB are consistent in a backup, and replicated by a group or by Galera',
   },
   {
     names: 'datadir innodb_(data_home_dir|log_group_home_dir|undo_directory)',
+    risks: ['corrupts'],
     when: matches(/^\/(tmp|dev\/shm|run)(\/|$)/),
     needs: ['isOwn'],
     harm: 'that directory is lost with the pod',
@@ -73,20 +94,24 @@ const DURABILITY: readonly Hazard[] = [
 const REPLICATION: readonly Hazard[] = [
   {
     names: 'binlog_(do|ignore)_db replicate_(wild_)?(do|ignore|rewrite)_(db|table)',
+    risks: ['unreplicated', 'noBackups'],
     harm: 'the other servers then lack writes, and backups read from any server',
   },
   {
     names: '(replica|slave)_skip_errors',
+    risks: ['unreplicated', 'noBackups'],
     when: unless(/^(off)?$/),
     harm: 'a replica skips the writes that fail, and backups read from any server',
   },
   {
     names: '(replica|slave)_exec_mode binlog_error_action',
+    risks: ['unreplicated', 'noBackups'],
     when: matches(/^i/),
     harm: 'the servers can diverge without an error, and backups read from any server',
   },
   {
     names: 'binlog_format wsrep_forced_binlog_format',
+    risks: ['unreplicated'],
     when: matches(/^(s|1$)/),
     harm: 'a statement can change other rows on a replica than on the primary',
     advice: 'write ROW',
@@ -94,6 +119,7 @@ const REPLICATION: readonly Hazard[] = [
   { names: 'skip_(replica|slave)_start', when: isOn, harm: 'a replica that restarts does not follow its primary' },
   {
     names: 'autocommit',
+    risks: ['unknown'],
     when: isOff,
     harm: 'the statements by which a server joins or copies another server may never be committed',
     advice: "switch autocommit off in the application's driver",
@@ -109,32 +135,51 @@ const REPLICATION: readonly Hazard[] = [
 const MEMBERSHIP = 'the scripts that start the cluster and replace its primary rely on the value of the library';
 
 const FAILOVER: readonly Hazard[] = [
-  { names: 'wsrep_on', when: isOff, harm: 'each server keeps its writes to itself' },
-  { names: 'wsrep_provider', when: matches(/^(none)?$/), harm: 'each server keeps its writes to itself' },
+  {
+    names: 'wsrep_on',
+    risks: ['unreplicated', 'noBackups'],
+    when: isOff,
+    harm: 'each server keeps its writes to itself',
+    advice: 'write wsrep_on=ON',
+  },
+  {
+    names: 'wsrep_provider',
+    risks: ['unreplicated', 'noBackups'],
+    when: matches(/^(none)?$/),
+    harm: 'each server keeps its writes to itself',
+  },
   {
     names: 'wsrep_osu_method',
+    risks: ['unreplicated'],
     when: matches(/^(r|1$)/),
     harm: 'migrations and new users reach only one server',
     advice: 'use SET in the session that needs it',
   },
   {
     names: 'wsrep_provider_options',
+    risks: ['unreplicated'],
     when: matches(/pc\.(ignore_sb|ignore_quorum|bootstrap) *= *(true|yes|on|1)/),
     harm: 'a server without a majority goes on taking writes, so the data can split',
     advice: 'leave pc.ignore_sb, pc.ignore_quorum and pc.bootstrap out',
   },
   {
     names: 'group_replication_bootstrap_group wsrep_new_cluster',
+    risks: ['unreplicated'],
     when: isOn,
     harm: 'each server can start a cluster of its own, so the data can split',
   },
-  { names: 'group_replication_start_on_boot wsrep_desync', when: isOn, harm: MEMBERSHIP },
+  { names: 'group_replication_start_on_boot wsrep_desync', risks: ['unknown'], when: isOn, harm: MEMBERSHIP },
   {
     names: 'group_replication_(single_primary_mode|unreachable_majority_timeout)',
+    risks: ['unknown'],
     when: isOff,
     harm: MEMBERSHIP,
   },
-  { names: 'group_replication_force_members wsrep_(cluster_address|node_address|start_position)', harm: MEMBERSHIP },
+  {
+    names: 'group_replication_force_members wsrep_(cluster_address|node_address|start_position)',
+    risks: ['unknown'],
+    harm: MEMBERSHIP,
+  },
   {
     names: 'group_replication_member_expel_timeout',
     when: (value) => parseInteger(value) > 60,
@@ -142,12 +187,14 @@ const FAILOVER: readonly Hazard[] = [
   },
   {
     names: 'binlog_format',
+    risks: ['unreplicated'],
     when: unless(/^(r|2$)/),
     harm: 'a group and Galera replicate only rows',
     advice: 'write ROW',
   },
   {
     names: 'wsrep_max_ws_rows',
+    risks: ['noBackups'],
     when: isBelow(1_000_000),
     harm: 'a restore inserts many rows in each transaction, and fails at this limit',
   },
@@ -156,6 +203,7 @@ const FAILOVER: readonly Hazard[] = [
 const SESSIONS: readonly Hazard[] = [
   {
     names: '(super_|innodb_|transaction_|tx_)?read_only',
+    risks: ['unknown'],
     when: isOn,
     harm: 'it also holds on the primary, where passwords, migrations and restores have to write',
     advice: 'leave it out, and give the application Access.READ_ONLY',
@@ -166,26 +214,35 @@ const SESSIONS: readonly Hazard[] = [
     harm: 'that mode changes the answers of system tables, on which accounts, restores and a group rely',
     advice: "set PAD_CHAR_TO_FULL_LENGTH, EMPTY_STRING_IS_NULL or ORACLE only in the application's sessions",
   },
-  { names: 'offline_mode skip_networking', when: isOn, harm: 'the pods can be ready while no client gets in' },
+  {
+    names: 'offline_mode skip_networking',
+    risks: ['unknown'],
+    when: isOn,
+    harm: 'the pods can be ready while no client gets in',
+  },
   { names: 'skip_grant_tables', when: isOn, harm: 'no password is checked, and no account can be changed' },
   {
     names: 'bind_address',
+    risks: ['unknown'],
     when: matches(/^(127\.[\d.]+|localhost|::1)$/),
     harm: 'the pods can be ready while no replica or backup gets in',
   },
   {
     names: 'port',
+    risks: ['unknown'],
     when: unless(/^330[67]$/),
     harm: 'the Services, the replicas and the backups use the port of the library',
   },
   {
     names: 'default_password_lifetime',
+    risks: ['unknown'],
     when: isBelow(Infinity),
     harm: 'the passwords of replication and backups expire too, after that many days',
     advice: 'use ALTER USER ... PASSWORD EXPIRE INTERVAL for the accounts of people',
   },
   {
     names: 'max_execution_time',
+    risks: ['noBackups'],
     when: isBelow(Infinity),
     images: /:(5\.7|8\.[01])\b/,
     harm: 'the mysqldump of this release cannot lift it, so backups fail once a table takes that long',
@@ -212,6 +269,7 @@ const SESSIONS: readonly Hazard[] = [
   },
   {
     names: 'max_join_size',
+    risks: ['noBackups'],
     when: isBelow(2 ** 32 - 1),
     harm: 'a dump can fail once a table has more rows than that',
     advice: "use SET in the application's sessions",
@@ -224,6 +282,7 @@ const SESSIONS: readonly Hazard[] = [
   },
   {
     names: 'max_allowed_packet',
+    risks: ['noBackups'],
     when: isBelow(2 ** 21),
     harm: 'the statements of a dump can be longer, so its restore fails',
     advice: 'write at least 2M',
@@ -234,10 +293,11 @@ const SESSIONS: readonly Hazard[] = [
 const GROUP: readonly Hazard[] = [
   {
     names: 'gtid_mode log_bin log_(replica|slave)_updates performance_schema',
+    risks: ['unreplicated'],
     when: isOff,
     harm: 'a group cannot run without it',
   },
-  { names: 'server_id', harm: 'all servers get that id, so they do not recognize each other' },
+  { names: 'server_id', risks: ['unknown'], harm: 'all servers get that id, so they do not recognize each other' },
 ];
 
 export const MARIADB_HAZARDS: HazardTable = {

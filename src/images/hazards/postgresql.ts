@@ -31,17 +31,20 @@ const isOffOrAbove =
 const DURABILITY: readonly Hazard[] = [
   {
     names: 'fsync',
+    risks: ['corrupts', 'unsynced'],
     when: isFalse,
     harm: 'a power cut or a crash of the node can corrupt the whole database',
   },
   {
     names: 'full_page_writes',
+    risks: ['corrupts'],
     when: isFalse,
     harm: 'a power cut can leave torn pages that no recovery repairs, and pg_rewind refuses to run',
     advice: "leave full_page_writes out. For less WAL, set wal_compression to 'on'",
   },
   {
     names: 'synchronous_commit',
+    risks: ['unwritten', 'unreplicated'],
     when: isFalse,
     needs: ['isOwn'],
     harm: 'a crash or a failover loses the last acknowledged commits',
@@ -49,6 +52,7 @@ const DURABILITY: readonly Hazard[] = [
   },
   {
     names: 'synchronous_commit',
+    risks: ['unreplicated'],
     when: matches(/^local$/),
     needs: ['hasFailover', 'hasReplicas'],
     harm: 'commits wait for no standby, so a failover loses the last acknowledged commits',
@@ -61,17 +65,20 @@ const DURABILITY: readonly Hazard[] = [
   },
   {
     names: 'data_sync_retry',
+    risks: ['corrupts'],
     when: isTrue,
     harm: 'Linux drops the pages of a failed fsync, so the retry succeeds although the data are lost',
   },
   {
     names: 'zero_damaged_pages ignore_checksum_failure ignore_invalid_pages',
+    risks: ['corrupts'],
     when: isTrue,
     harm: 'the server goes on past damaged pages, so lost or wrong rows spread without an error',
     advice: 'set it only while you rescue data, after a copy of the volume',
   },
   {
     names: 'session_replication_role',
+    risks: ['noBackups'],
     when: matches(/^replica$/),
     harm: 'no session checks foreign keys or fires triggers, and a dump with orphaned rows cannot be restored',
     advice: 'use SET in the session that needs it',
@@ -85,6 +92,7 @@ const DURABILITY: readonly Hazard[] = [
   },
   {
     names: 'data_directory',
+    risks: ['unknown'],
     needs: ['isOwn'],
     harm: 'the scripts create, copy and back up the directory PGDATA, and no other',
   },
@@ -93,24 +101,28 @@ const DURABILITY: readonly Hazard[] = [
 const BACKUPS: readonly Hazard[] = [
   {
     names: 'archive_mode',
+    risks: ['noBackups'],
     when: isFalse,
     needs: ['archivesWal'],
     harm: 'no WAL is archived, so no later point in time can be restored',
   },
   {
     names: 'archive_mode',
+    risks: ['noBackups'],
     when: isTrue,
     needs: ['archivesWal', 'hasFailover', 'hasReplicas'],
     harm: 'standbys archive nothing, so a failover can leave a gap in the archived WAL',
   },
   {
     names: 'archive_command',
+    risks: ['noBackups'],
     when: unless(/\/(pgbackrest-push|archive)\.sh %p/),
     needs: ['archivesWal'],
     harm: 'it replaces the command that archives the WAL, so no later point in time can be restored',
   },
   {
     names: 'archive_library',
+    risks: ['noBackups'],
     when: isNotEmpty,
     needs: ['archivesWal'],
     harm: 'it stops the command that archives the WAL, so no later point in time can be restored',
@@ -124,6 +136,7 @@ const BACKUPS: readonly Hazard[] = [
   },
   {
     names: 'client_encoding',
+    risks: ['noBackups'],
     when: unless(/^(utf[-_]?8|unicode|sql_ascii)$/),
     needs: ['isOwn'],
     harm: 'dumps use that encoding, and fail at the first character that it lacks',
@@ -141,12 +154,14 @@ const REPLICATION: readonly Hazard[] = [
   },
   {
     names: 'hot_standby',
+    risks: ['noFailover'],
     when: isFalse,
     needs: ['hasReplicas'],
     harm: 'standbys accept no connection, and never become ready',
   },
   {
     names: 'max_standby_(streaming|archive)_delay',
+    risks: ['noFailover'],
     when: matches(/^-/),
     needs: ['hasReplicas'],
     harm: 'one query on a standby can stop its replay forever, which fills its volume and holds up its promotion',
@@ -173,6 +188,7 @@ const REPLICATION: readonly Hazard[] = [
   },
   {
     names: 'wal_(sender|receiver)_timeout tcp_user_timeout',
+    risks: ['unreplicated'],
     when: isLimitBelow(2000, inUnit('ms')),
     needs: ['hasReplicas'],
     harm: 'a short stall disconnects the standbys, and commits are then only on the primary',
@@ -187,6 +203,7 @@ const REPLICATION: readonly Hazard[] = [
   },
   {
     names: 'wal_retrieve_retry_interval',
+    risks: ['unreplicated'],
     when: isOffOrAbove(60_000, 'ms'),
     needs: ['hasReplicas'],
     harm: 'a standby waits that long before it reconnects, and commits are meanwhile only on the primary',
@@ -216,6 +233,7 @@ const ACCESS: readonly Hazard[] = [
   },
   {
     names: 'default_transaction_read_only',
+    risks: ['unknown'],
     when: isTrue,
     needs: ['isOwn'],
     harm: 'it also holds on the primary, where migrations then fail',
@@ -223,6 +241,7 @@ const ACCESS: readonly Hazard[] = [
   },
   {
     names: '(pre|post)_auth_delay',
+    risks: ['unknown'],
     when: isLimitBelow(Infinity, inUnit('s')),
     needs: ['isOwn'],
     harm: 'it delays each connection, so probes and health checks time out',
@@ -249,6 +268,7 @@ const ACCESS: readonly Hazard[] = [
   },
   {
     names: 'superuser_reserved_connections',
+    risks: ['unknown'],
     when: isBelow(1),
     needs: ['isOwn'],
     harm: 'clients can take all connections, which locks out the health checks and the scripts of the pod',
@@ -265,12 +285,14 @@ const ACCESS: readonly Hazard[] = [
     unix_socket_directories: /\/run\/postgresql/,
   }).map(([names, expected]): Hazard => ({
     names,
+    risks: ['unknown'],
     when: unless(expected),
     needs: ['isOwn'],
     harm: 'probes, standbys and backups look for the server at its default address',
   })),
   {
     names: 'hba_file ident_file',
+    risks: ['unknown'],
     when: unless(/^\/etc\/postgresql-configuration\//),
     needs: ['isOwn'],
     harm: 'it replaces the rules by which the scripts, the standbys and the backups log in',
@@ -296,6 +318,7 @@ const PATRONI: readonly Hazard[] = [
   },
   {
     names: 'config_file',
+    risks: ['unknown'],
     harm: 'Patroni writes the settings of replication into the postgresql.conf of the data directory',
     advice: 'write the settings of that file as parameters',
   },

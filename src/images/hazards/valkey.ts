@@ -38,6 +38,7 @@ const SERVER: readonly Hazard[] = [
   },
   {
     names: 'no-appendfsync-on-rewrite',
+    risks: ['unsynced'],
     when: unlessCache(isYes),
     harm: 'nothing is synced during a rewrite or a backup, so a power cut then loses the writes of about 30 seconds',
   },
@@ -53,22 +54,31 @@ const SERVER: readonly Hazard[] = [
   },
   {
     names: 'dir',
+    risks: ['unknown'],
     when: unlessCache(unless(/^\/data(\/|$)/)),
     harm: 'the volume is at /data, and other directories are lost with the pod',
   },
   {
     names: `rename-command.(${NEEDED_COMMANDS})`,
+    risks: ['unknown'],
     harm: 'probes, accounts, replication or backups need that command',
     advice: 'leave that line out: the users of addDatabase have no administrative commands',
   },
   {
     names: 'requirepass aclfile (master|primary)(auth|user)',
+    risks: ['unknown'],
     harm: 'probes, replicas and backups log in with the password of the credentials',
     advice: 'leave it out, and use credentials and addDatabase',
   },
-  { names: 'port', when: unless(/^(0|6379)$/), harm: 'probes, replicas and backups use the port 6379' },
+  {
+    names: 'port',
+    risks: ['unknown'],
+    when: unless(/^(0|6379)$/),
+    harm: 'probes, replicas and backups use the port 6379',
+  },
   {
     names: 'bind',
+    risks: ['unknown'],
     when: unless(/\*|0\.0\.0\.0|::( |$)/),
     harm: 'probes need the loopback address, and replicas and backups need the address of the pod',
   },
@@ -80,9 +90,15 @@ const REPLICATION: readonly Hazard[] = [
     names: `replicaof replica-announce-(ip|port) rename-command.(${FAILOVER_COMMANDS})`,
     harm: 'the scripts can no longer choose the primary, or point the replicas to it',
   },
-  { names: 'replica-read-only', when: isNo, harm: 'replicas acknowledge writes that no other server gets' },
+  {
+    names: 'replica-read-only',
+    risks: ['noBackups'],
+    when: isNo,
+    harm: 'replicas acknowledge writes that no other server gets',
+  },
   {
     names: 'replica-ignore-maxmemory',
+    risks: ['noBackups'],
     when: unlessCache(isNo),
     harm: 'replicas can evict keys that the primary has, and backups read from any server',
   },
@@ -95,7 +111,12 @@ const REPLICATION: readonly Hazard[] = [
 ];
 
 const FAILOVER: readonly Hazard[] = [
-  { names: 'replica-priority', when: matches(/^0$/), harm: 'Sentinel promotes no replica, so there is no failover' },
+  {
+    names: 'replica-priority',
+    risks: ['noFailover'],
+    when: matches(/^0$/),
+    harm: 'Sentinel promotes no replica, so there is no failover',
+  },
   {
     names: 'replica-priority',
     harm: 'a replica that has restarted can be promoted before it has caught up, which loses writes',

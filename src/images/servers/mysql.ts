@@ -72,6 +72,7 @@ const SINGLE_PRIMARY = {
   ...INNODB,
   probes: [],
   replicates: REPLICATION,
+  quorum: { if: /group.replication.group.seeds|wsrep.cluster.address/i },
   oneWriter: true,
   lastingSettings: LASTING,
   memberId: {

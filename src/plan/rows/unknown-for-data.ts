@@ -1,4 +1,5 @@
 /** Changes whose effect on the data of a workload no rule can tell. A plan with one promises nothing about data. */
+import { isLastingSource } from '../../subject/data-volumes';
 import type { Json, JsonObject } from '../../manifest/json';
 import type { Applied } from '../apply/applied';
 import { differencesOf, isOnlyFormatting } from '../changes/differences';
@@ -10,7 +11,6 @@ import type { Container, PodSecurityContext, PodSpec } from '../../manifest/api/
 import { unique } from '../../manifest/grouped';
 import { objectName } from '../../manifest/metadata';
 import { allContainers, claimTemplates, isWorkload, podSpec } from '../../manifest/workloads';
-import { isLastingSource } from '../../prove/rules/data-mounts';
 
 /** Fields of a container that decide what its program does with its files, by their name in the report. */
 const FIELDS: readonly (readonly [field: keyof Container, name: string])[] = [

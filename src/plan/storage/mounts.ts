@@ -1,5 +1,5 @@
 /** The volumes that the containers of a workload mount, and the data behind them. */
-import { SYSTEM_FOLDERS } from '../../prove/rules/data-fate';
+import { SYSTEM_FOLDERS } from '../../subject/data-volumes';
 import { type DataKey, dataOfClaim, dataOfSource, type StorageObjects } from './volumes';
 import type { Container, Volume, VolumeMount } from '../../manifest/api/types';
 import { objectName } from '../../manifest/metadata';

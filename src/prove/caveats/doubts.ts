@@ -10,7 +10,7 @@ import { STATED_IDS } from '../../manifest/stated';
 import type { Subject } from '../../subject';
 import { SHARED } from '../question/guarantees/availability';
 import type { Cell, DataFate } from '../report';
-import { mayStopAll } from '../outages/node-upgrades';
+import { mayStopAll } from '../facts/evictions';
 
 /** The findings of the rules and the scenarios about a StatefulSet. */
 export interface Found {

@@ -15,7 +15,7 @@ import { claimOf } from '../stated';
 import type { Report } from '../report';
 import { explore } from '../search/explore';
 import type { Answer } from '../verdict/decision';
-import type { Figures } from '../outages/answer';
+import type { Figures } from '../facts/fact';
 
 /** The limit of states in a certificate, of all proofs together. */
 export const MAX_CERTIFICATE_STATES = 2_000_000;
@@ -83,6 +83,13 @@ export function certificateOf(
       ),
       sha256,
     ),
+    // A new object can change a fact too, so the certificate has all of them.
+    otherObjects: stated.some((each) => directAnswersOf(each) !== undefined)
+      ? digestsOfAll(
+          manifests.others.filter(({ kind }) => kind !== 'Secret'),
+          sha256,
+        )
+      : undefined,
     hasProfile: sets.some(({ cluster }) => cluster.isFromProfile),
     sets: sets.map((subject) => ({
       namespace: subject.namespace,
@@ -171,7 +178,8 @@ const canonical = (value: Json): string =>
 
 /**
  * The objects that a proof can depend on, each with the digest of its fields as written. Nodes and volumes have a
- * list of their own. Other kinds are left out: the digest of a Secret would allow its password to be guessed.
+ * list of their own, and so have the objects that only facts are read from. A Secret is in no list, because its digest
+ * would allow its password to be guessed.
  */
 export const digestsOf = ({ others: _, ...modelled }: WrittenManifests, sha256: Digest) =>
   digestsOfAll(Object.values(modelled).flat(), sha256);

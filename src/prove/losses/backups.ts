@@ -1,6 +1,6 @@
 /** The part of a database that is left when all of its servers' volumes are lost. */
 import type { Form } from './forms';
-import type { Outcome } from './table';
+import type { Outcome } from '../loss-table';
 import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import { allContainers } from '../../manifest/workloads';

@@ -1,7 +1,7 @@
 /** The tests of this library on which cells rest. test/prove/losses.test.ts checks each claim. */
 import type { Backups } from './backups';
 import type { Form } from './forms';
-import type { Basis, Loss, LossRow, Outcome } from './table';
+import type { Basis, Loss, LossRow, Outcome } from '../loss-table';
 
 /**
  * The forms that the search in test/durability has. Its faults include the loss of a pod and of a volume. Of Kafka it

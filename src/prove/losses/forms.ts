@@ -1,12 +1,22 @@
-/** The ways in which our engines keep writes. They are read from the pods, so manifests of 1.2.0 have them too. */
+/** The ways in which servers keep writes. They are read from the pods, so the manifests of each release have them. */
+import { yamlValue } from '../../manifest/yaml';
+import { type HarmfulParameter, findHazards, findOpenValues, normalized } from '../../images/hazards';
+import { type Risk, RISKS, type Setup } from '../../images/hazards/hazard';
 import { isFalse as isOff, parseNumber } from '../../images/parameters/postgresql';
 import { QUORUM_ANNOTATION } from '../../manifest/annotations';
+import type { Container } from '../../manifest/api/types';
 import type { Sentence } from '../../manifest/diagnostic';
+import { fieldAt, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { Manifests } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
 import type { Subject } from '../../subject';
-import { settingsOf } from '../../subject/settings';
 import { ownEngineOf } from '../../subject/database';
-import { PARAMETERS_KEY } from '../../manifest/parameters-file';
+import { settingsOf } from '../../subject/settings';
+import { assignmentsOf, ownSetup } from '../rules/assignments';
+import { patroniAmong, patroniSettings } from '../rules/given-parameters';
+
+/** The advice that only clients can follow. */
+export const FOR_CLIENTS = { wait: 'let clients send WAIT', quorum: 'let clients set insert_quorum = 2' };
 
 /** A reason why the latest writes can be lost. */
 export interface Gap {
@@ -14,27 +24,24 @@ export interface Gap {
   readonly better?: Sentence;
 }
 
-export interface Form {
+/** Each risk of src/images/hazards is present if the server has it, by a setting or by its nature. */
+export interface Form extends Readonly<Partial<Record<Risk, Gap>>> {
   /** The key in evidence.ts. */
   readonly name: string;
   /** The number of servers from which writes go on without any one of them. Absent if ordinal 0 takes all writes. */
   readonly failsOverFrom?: number;
-  /** The servers that have an acknowledged write: two, a majority of all, or two of a few that hold its shard. */
-  readonly copies: 'two' | 'majority' | 'shard';
+  /** The servers that have an acknowledged write: two, a majority, two of a few that hold its shard, or all. */
+  readonly copies: 'two' | 'majority' | 'shard' | 'all';
   /** With fewer servers, ordinal 0 has data that no other has. @default 2 */
   readonly redundantFrom?: number;
+  /** The part of the data for which clients choose the number of copies, unless `condition` names that number. */
+  readonly shard?: string;
   /** The duty of clients. */
   readonly condition?: Sentence;
-  /** Present if a write is acknowledged before a second server has it. */
-  readonly unreplicated?: Gap;
-  /** Present if it is acknowledged before it is on the disk. */
-  readonly unsynced?: Gap;
-  /** Present if it is acknowledged while it is only in the server's memory. */
-  readonly unwritten?: Gap;
-  /** Present if some writes are refused while any one server is down. */
-  readonly needsAll?: Gap;
-  /** Present if a power cut can damage old data too. */
-  readonly corrupts?: Gap;
+  /** Present if the manifests do not show a setting that decides the number of copies. */
+  readonly unread?: Gap;
+  /** The harmful settings whose values the manifests leave open. */
+  readonly openValues?: readonly string[];
   /** The seconds after which PostgreSQL archives a WAL segment that is not full. */
   readonly archiveTimeout?: number;
   /** The server writes no data to its volume. */
@@ -51,7 +58,8 @@ export interface Form {
 
 interface Server {
   readonly hasVoters: boolean;
-  readonly hasPatroni: boolean;
+  /** The configuration of Patroni. It is empty if the manifests do not show it. */
+  readonly patroni?: JsonObject;
   readonly isStandalone: boolean;
   /** In lower case. */
   readonly setting: (name: string) => string | undefined;
@@ -65,24 +73,41 @@ const settingGap = (name: string, value?: string): Gap => ({
   better: `remove the setting ${name}`,
 });
 
-function postgresql({ hasPatroni, isStandalone, setting }: Server): Form {
-  const commit = setting('synchronous_commit');
-  const local = isOff(commit) || commit === 'local' ? settingGap('synchronous_commit', commit) : undefined;
-  const unsafe = ['fsync', 'full_page_writes'].find((name) => isOff(setting(name)));
+const isOn = (value: Json | undefined): boolean => /^(?:true|on|yes|1|quorum)$/i.test(String(value));
+
+/** https://patroni.readthedocs.io/en/latest/replication_modes.html */
+function withPatroni(patroni: JsonObject): Partial<Form> {
+  const [dcs, tags] = [fieldAt(patroni, ['bootstrap', 'dcs']), objectOrEmpty(patroni.tags)];
+  const { synchronous_mode: mode, synchronous_mode_strict: strict, pause } = objectOrEmpty(dcs);
+  const better = "write synchronous_mode: true in bootstrap.dcs of Patroni's settings";
+  const stopping = [
+    isOn(tags.nofailover) && 'nofailover',
+    String(tags.failover_priority) === '0' && 'failover_priority',
+    isOn(pause) && 'pause',
+  ].find(Boolean);
+  return {
+    // In strict mode, the new primary commits only with a standby of its own.
+    failsOverFrom: isOn(strict) ? 3 : 2,
+    ...(stopping && {
+      noFailover: { why: `Patroni has the setting ${stopping}`, better: `remove the setting ${stopping}` },
+    }),
+    ...(isOn(tags.nosync) && { unreplicated: settingGap('nosync', 'true') }),
+    ...(dcs === undefined && { unread: { why: "the manifests do not show Patroni's synchronous_mode", better } }),
+    ...(dcs !== undefined && !isOn(mode) && { unreplicated: { why: "Patroni's synchronous_mode is off", better } }),
+  };
+}
+
+function postgresql({ patroni, isStandalone, setting }: Server): Form {
   const common = {
     copies: 'two',
-    corrupts: unsafe === undefined ? undefined : settingGap(unsafe, 'off'),
     archiveTimeout: parseNumber(setting('archive_timeout') ?? '0', 's') || 0,
     canArchive: !isStandalone,
-    unreplicated: local,
-    unsynced: isOff(setting('fsync')) ? settingGap('fsync', 'off') : undefined,
-    unwritten: isOff(commit) ? local : undefined,
   } as const;
-  if (hasPatroni) return { ...common, name: 'postgresql with failover', failsOverFrom: 2 };
+  if (patroni !== undefined) return { ...common, ...withPatroni(patroni), name: 'postgresql with failover' };
   const fixed = { ...common, volumeStep: FOLLOW_LOG };
-  if (setting('synchronous_standby_names') && !local) return { ...fixed, name: 'synchronous postgresql' };
-  const better = 'add failover, or synchronous_standby_names';
-  return { ...fixed, name: 'postgresql', unreplicated: local ?? { why: ASYNCHRONOUS, better } };
+  if (setting('synchronous_standby_names') && setting('synchronous_commit') !== 'local')
+    return { ...fixed, name: 'synchronous postgresql' };
+  return { ...fixed, name: 'postgresql', unreplicated: { why: ASYNCHRONOUS, better: 'remove standalone' } };
 }
 
 function valkey({ hasVoters, setting }: Server): Form {
@@ -91,7 +116,7 @@ function valkey({ hasVoters, setting }: Server): Form {
   const unsynced = { why: 'the file is not synced for each write', better: "set appendfsync: 'always'" };
   const common = {
     copies: 'two',
-    unreplicated: { why: ASYNCHRONOUS, better: 'let clients send WAIT' },
+    unreplicated: { why: ASYNCHRONOUS, better: FOR_CLIENTS.wait },
     unsynced: setting('appendfsync') === 'always' ? undefined : unsynced,
     unwritten: hasLog ? undefined : settingGap('appendonly', 'no'),
     savesNothing,
@@ -101,54 +126,36 @@ function valkey({ hasVoters, setting }: Server): Form {
   return { ...common, name: 'valkey', volumeStep: FOLLOW_LOG };
 }
 
-function mysql({ hasVoters, setting }: Server, name: string): Form {
-  const flush = setting('innodb_flush_log_at_trx_commit');
-  const gap = settingGap('innodb_flush_log_at_trx_commit', flush);
-  const disk = { unsynced: flush === '2' ? gap : undefined, unwritten: flush === '0' ? gap : undefined };
-  if (hasVoters) return { ...disk, ...voting(name) };
+function mysql({ hasVoters }: Server, name: string): Form {
+  if (hasVoters) return voting(name);
   const unreplicated = { why: ASYNCHRONOUS, better: 'restore to a database without asynchronous' };
-  return { ...disk, name: `asynchronous ${name}`, copies: 'two', unreplicated, volumeStep: FOLLOW_LOG };
+  return { name: `asynchronous ${name}`, copies: 'two', unreplicated, volumeStep: FOLLOW_LOG };
 }
-
-/** The copies of each kind of topic, and the setting that says how many of them a write needs. */
-const KAFKA_COPIES = [
-  ['default.replication.factor', 'min.insync.replicas'],
-  ['offsets.topic.replication.factor', 'min.insync.replicas'],
-  ['transaction.state.log.replication.factor', 'transaction.state.log.min.isr'],
-];
 
 function kafka({ setting }: Server): Form {
   const unsynced = { why: 'Kafka does not sync', better: "set 'log.flush.interval.messages': '1'" };
-  const losing = [
-    ['min.insync.replicas', '1'],
-    ['default.replication.factor', '1'],
-    ['unclean.leader.election.enable', 'true'],
-  ].find(([name, value]) => setting(name) === value);
-  const [factor, least] =
-    KAFKA_COPIES.find(([copies, needed]) => Number(setting(copies)) <= Number(setting(needed) ?? 1)) ?? [];
+  const unset = ['default.replication.factor', 'min.insync.replicas'].find((name) => !setting(name));
+  const better = 'write default.replication.factor 3, and min.insync.replicas 2';
   return {
     ...sharded('kafka', 'with acks=all'),
+    shard: 'topic',
     redundantFrom: setting('default.replication.factor') === '1' ? Infinity : 3,
-    unreplicated: losing && settingGap(losing[0], losing[1]),
-    needsAll:
-      factor === undefined
-        ? undefined
-        : { why: `${factor} is not above ${least}`, better: `keep ${factor} above ${least}` },
+    unread: unset === undefined ? undefined : { why: `${unset} is not set, and its default is 1`, better },
     unsynced: setting('log.flush.interval.messages') === '1' ? undefined : unsynced,
     withoutBackup: 'the engine has no backup',
   };
 }
 
-const cassandra = ({ setting }: Server): Form => ({
+const cassandra = (): Form => ({
   ...sharded('cassandra', 'with LOCAL_QUORUM'),
+  shard: 'keyspace',
   redundantFrom: 2,
-  unsynced: setting('commitlog_sync') === 'periodic' ? settingGap('commitlog_sync', 'periodic') : undefined,
   volumeStep: 'run nodetool removenode and repair',
 });
 
 const clickhouse = (): Form => ({
   ...sharded('clickhouse'),
-  unreplicated: { why: 'one server acknowledges an insert', better: 'let clients set insert_quorum = 2' },
+  unreplicated: { why: 'one server acknowledges an insert', better: FOR_CLIENTS.quorum },
   unsynced: { why: 'inserts are not synced' },
   volumeStep: 'drop the replica, and create its tables again',
   withoutBackup: 'the engine has no backup',
@@ -179,49 +186,106 @@ const FORMS: { readonly [engine: string]: (server: Server, engine: string) => Fo
   nats: () => sharded('nats', 'in streams with three replicas'),
   opensearch: () => sharded('opensearch', 'in indexes with a replica'),
   postgresql,
-  rabbitmq: () => ({ ...sharded('rabbitmq', 'in quorum queues'), withoutBackup: 'backups have no messages' }),
+  rabbitmq: () => ({
+    ...sharded('rabbitmq', 'in quorum queues'),
+    shard: 'queue',
+    withoutBackup: 'backups have no messages',
+  }),
+  raft: () => voting('raft'),
+  ranges: () => sharded('ranges'),
   redis: valkey,
   valkey,
   zookeeper: () => voting('zookeeper'),
 };
 
-/** Undefined for the sets and the engines of others. */
-export function readForm(subject: Subject, manifests: Manifests): Form | undefined {
-  const { metadata, spec } = subject.manifest.object;
-  const engine = ownEngineOf(subject) ?? '';
-  if (!Object.hasOwn(FORMS, engine)) return undefined;
-  const { containers, initContainers = [] } = spec.template.spec;
-  const own = containers.find(({ name }) => name === engine) ?? containers[0];
-  const place = { set: subject.manifest, manifests };
-  const { files } = settingsOf(own, place);
-  const texts = [...containers, ...initContainers].map((container) => settingsOf(container, place).text);
-  // A custom engine can have the name of one of ours.
-  if (!OWN_SCRIPT.test(texts.join() + JSON.stringify(own))) return undefined;
-  const patroni = initContainers.flatMap(({ env = [] }) => env).find(({ name }) => name === 'SETTINGS')?.value;
-  const configurations = [...files].filter(([path]) => path.endsWith('.conf')).map(([, text]) => text);
-  const args = (own.args ?? []).join('\n').replace(/^(--[\w-]+)\n(?!--)/gm, '$1=');
-  // The arguments of PostgreSQL override its files. Valkey includes the user's file after its arguments.
-  const sources = engine === 'postgresql' ? [...configurations, args] : [args, ...configurations];
-  // The file that PostgreSQL reloads overrides the library's defaults for Patroni.
-  const reloaded = [...files].filter(([path]) => path.endsWith(`/${PARAMETERS_KEY}`)).map(([, text]) => text);
-  const lines = [...sources, ...(patroni === undefined ? [] : [patroni.replace(/[{},]/g, '\n'), ...reloaded])].join(
-    '\n',
-  );
-  const server = {
-    hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
-    hasPatroni: patroni !== undefined,
-    isStandalone: (own.command ?? []).some((word) => word.endsWith('/standalone.sh')),
-    setting: (name: string) => lastValue(lines, name),
+/** The reason is the setting alone where the table of losses adds its effect. */
+function gapOf({ name, value, text, harm, advice }: HarmfulParameter, risk: Risk): Gap {
+  const isAboutWrites = ['corrupts', 'unwritten', 'unsynced', 'unreplicated'].includes(risk);
+  const setting = value === undefined ? text : `${name} is ${value.toLowerCase()}`;
+  const better = advice.startsWith('leave') ? `remove the setting ${name}` : advice;
+  return { why: isAboutWrites ? setting : `${setting}: ${harm}`, better };
+}
+
+/** Adds the risks of the server's settings to the form that `shape` makes from them. */
+function withSettings(
+  { engine, container, setup }: { readonly engine: string; readonly container: Container; readonly setup: Setup },
+  shape: (setting: Server['setting']) => Form,
+  subject: Subject,
+  manifests: Manifests,
+): Form {
+  const assignments = assignmentsOf(subject, manifests, container);
+  const values = normalized(engine, assignments);
+  const hazards = findHazards(engine, assignments, setup);
+  const gaps = RISKS.flatMap((risk) => {
+    const hazard = hazards.find(({ risks }) => risks.includes(risk));
+    return hazard === undefined ? [] : [[risk, gapOf(hazard, risk)] as const];
+  });
+  return {
+    ...shape((name) => values.get(name)?.trim().toLowerCase()),
+    ...Object.fromEntries(gaps),
+    openValues: findOpenValues(engine, assignments, setup),
   };
-  return FORMS[engine](server, engine);
 }
 
 /** The first line of our scripts, or a variable of ClickHouse, which may have no script. */
 const OWN_SCRIPT = /From cdk8s-stateful,|KEEPER_IDENTITY/;
 
-/** Reads `--name=value`, `name: value`, `name value` and `"name":"value"`. */
-function lastValue(lines: string, name: string): string | undefined {
-  const pattern = new RegExp(`^[-" ]*(?:loose[-_])?${name.replace(/[_.]/g, '[-_.]')}"?[=: ]+(.*)$`, 'gim');
-  const value = [...lines.matchAll(pattern)].at(-1)?.[1];
-  return value?.replace(/["']/g, '').trim().toLowerCase();
+function findForm(subject: Subject, manifests: Manifests): Form | undefined {
+  const { metadata, spec } = subject.manifest.object;
+  const engine = ownEngineOf(subject) ?? '';
+  if (!Object.hasOwn(FORMS, engine)) return undefined;
+  const { containers, initContainers = [] } = spec.template.spec;
+  const container = containers.find(({ name }) => name === engine) ?? containers[0];
+  const place = { set: subject.manifest, manifests };
+  const texts = [...containers, ...initContainers].map((each) => settingsOf(each, place).text);
+  // A custom engine can have the name of one of ours.
+  if (!OWN_SCRIPT.test(texts.join() + JSON.stringify(container))) return undefined;
+  const server = {
+    hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
+    patroni: patroniSettings(subject) === undefined ? undefined : objectOrEmpty(yamlValue(patroniSettings(subject)!)),
+    isStandalone: (container.command ?? []).some((word) => word.endsWith('/standalone.sh')),
+  };
+  const shape = (setting: Server['setting']): Form => FORMS[engine]({ ...server, setting }, engine);
+  return withSettings({ engine, container, setup: ownSetup(subject, container) }, shape, subject, manifests);
+}
+
+const cachedForms = perObject((subject: Subject) => perObject((manifests: Manifests) => findForm(subject, manifests)));
+
+/** Undefined for the sets and the engines of others. */
+export const readForm = (subject: Subject, manifests: Manifests): Form | undefined => cachedForms(subject)(manifests);
+
+/** The values that lose writes do so in any image. The needs of the library's scripts do not concern others. */
+function ofOthers(
+  server: { readonly engine: string; readonly container: Container },
+  shape: (setting: Server['setting']) => Form,
+  subject: Subject,
+  manifests: Manifests,
+): Form {
+  const setup = { isOwn: true, hasReplicas: true, hasFailover: true, image: server.container.image };
+  return { ...withSettings({ ...server, setup }, shape, subject, manifests), unknown: undefined };
+}
+
+/** For a known server in a StatefulSet of others, which keeps writes as one of our engines does. */
+export function formOfOthers(
+  engine: string,
+  container: Container,
+  hasVoters: boolean,
+  subject: Subject,
+  manifests: Manifests,
+): Form {
+  const patroni = patroniAmong(settingsOf(container, { set: subject.manifest, manifests }));
+  const shape = (setting: Server['setting']): Form =>
+    FORMS[engine]({ hasVoters, patroni, isStandalone: false, setting }, engine);
+  return ofOthers({ engine, container }, shape, subject, manifests);
+}
+
+/** The form that an author declares. The settings of a known server can still contradict it. */
+export function declaredForm(
+  needsMajority: boolean,
+  server: { readonly engine: string; readonly container: Container } | undefined,
+  subject: Subject,
+  manifests: Manifests,
+): Form {
+  const form: Form = needsMajority ? voting('declared') : { name: 'declared', copies: 'all', failsOverFrom: 2 };
+  return server === undefined ? form : ofOthers(server, () => form, subject, manifests);
 }

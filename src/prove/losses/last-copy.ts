@@ -16,14 +16,14 @@ export interface LastCopy {
   readonly piece: 'backup' | 'WAL segment';
 }
 
-const cronOf = (helpers: readonly PodGroup[], wanted: string) => {
-  const found = helpers.find(({ role, written }) => role === wanted && written.kind === 'CronJob');
-  return found && { title: found.title, ...typed(found.written.raw, 'CronJob').spec! };
-};
+const cronJobWith = (helpers: readonly PodGroup[], wanted: string): PodGroup | undefined =>
+  helpers.find(({ role, written }) => role === wanted && written.kind === 'CronJob');
 
-export function suspendedBackup(helpers: readonly PodGroup[]): string | undefined {
-  const backup = cronOf(helpers, 'backup');
-  return backup?.suspend ? backup.title : undefined;
+export const backupCronJob = (helpers: readonly PodGroup[]): PodGroup | undefined => cronJobWith(helpers, 'backup');
+
+function cronOf(helpers: readonly PodGroup[], wanted: string) {
+  const found = cronJobWith(helpers, wanted);
+  return found && { title: found.title, ...typed(found.written.raw, 'CronJob').spec! };
 }
 
 /** @param takesClaims whether the PVCs of the backups and of the archive may be lost too */
@@ -37,8 +37,11 @@ export function lastCopyOf(form: Form, backups: Backups, helpers: readonly PodGr
     return { seconds: Infinity, why, better: 'let the CronJob of the backups run', store, piece: 'backup' };
   }
   const pause = longestPause(backup.schedule, backup.timeZone);
-  const better = `shorten the schedule of backups${form.canArchive ? ', or take continuous backups' : ''}`;
-  const ofSchedule = Number.isFinite(pause) ? `leaves up to ${durationText(pause)} between two backups` : 'has no day';
+  const shorter = `shorten the schedule of backups${form.canArchive ? ', or take continuous backups' : ''}`;
+  const better = Number.isFinite(pause) ? shorter : 'correct the schedule of backups, or its timeZone';
+  const ofSchedule = Number.isFinite(pause)
+    ? `leaves up to ${durationText(pause)} between two backups`
+    : 'has no day, or no known time zone';
   const dump = { seconds: pause, why: `the schedule "${backup.schedule}" ${ofSchedule}`, better, store } as const;
   const usesWal = archive !== undefined && !(archive === 'claim' && takesClaims);
   if (!usesWal || !Number.isFinite(pause)) return { ...dump, piece: 'backup' };

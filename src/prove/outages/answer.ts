@@ -1,35 +1,53 @@
-/** The answer about a stated guarantee that needs no search. */
+/** The verdict of a guarantee that needs no search. It holds only if each fact that it needs is read or assumed. */
+import { unique } from '../../manifest/grouped';
 import type { Placement, Sentence } from '../../manifest/diagnostic';
+import { establish, type NamedFinding } from '../facts';
+import type { Figures, Question } from '../facts/fact';
+import type { Fact, FactName } from '../evidence';
 
-/** The numbers from which `verify` repeats a proof. */
-export interface Figures {
-  /** The most pods that one node or zone has. */
-  readonly lost?: number;
-  /** Present if a spread of so many pods gives that number. */
-  readonly spread?: { readonly pods: number; readonly maxSkew: number; readonly domains: number };
-  /** The age of the newest write that is kept, in the worst case. */
-  readonly seconds?: number;
+interface Evidenced {
+  readonly why: Sentence;
+  readonly evidence: readonly Fact[];
 }
 
-export interface Holds {
+export interface Holds extends Evidenced {
   readonly verdict: 'holds';
-  readonly why: Sentence;
-  /** The words beside the tick. */
-  readonly assumes?: readonly Sentence[];
-  /** Present if it follows from the behaviour of the servers, and not from the rules of Kubernetes. */
-  readonly restsOnServers?: true;
   readonly figures: Figures;
 }
 
 export type DirectAnswer =
   | Holds
-  | { readonly verdict: 'breaks'; readonly why: Sentence; readonly advice?: Sentence; readonly placement?: Placement }
-  | { readonly verdict: 'undecided'; readonly why: Sentence };
+  | (Evidenced & { readonly verdict: 'breaks'; readonly advice?: Sentence; readonly placement?: Placement })
+  | (Evidenced & { readonly verdict: 'undecided'; readonly advice: Sentence });
 
-export const breaks = (why: Sentence, advice?: Sentence, placement?: Placement): DirectAnswer => ({
-  verdict: 'breaks',
-  why,
-  advice,
-  placement,
-});
-export const undecided = (why: Sentence): DirectAnswer => ({ verdict: 'undecided', why });
+export const evidenceIn = (findings: readonly NamedFinding[]): Fact[] =>
+  findings.map(({ name, state, isAgainst, text, objects }) => ({
+    name,
+    state,
+    ...(isAgainst && { isAgainst }),
+    text,
+    objects,
+  }));
+
+/** The words beside a tick. */
+export const assumptionsIn = (evidence: readonly Fact[]): Sentence[] =>
+  unique(evidence.filter(({ state }) => state === 'assumed').map(({ text }) => text));
+
+export function answerFrom(needs: readonly FactName[], question: Question): DirectAnswer {
+  const findings = establish(needs, question);
+  const evidence = evidenceIn(findings);
+  const refuting = findings.find(({ isAgainst }) => isAgainst);
+  if (refuting !== undefined) {
+    const { text: why, advice, placement } = refuting;
+    return { verdict: 'breaks', why, advice, placement, evidence };
+  }
+  const unknown = findings.filter(({ state }) => state === 'unknown');
+  if (unknown.length > 0) {
+    const [why, advice] = [unknown.map(({ text }) => text), unknown.map((each) => each.advice!)].map((all) =>
+      unique(all).join('; '),
+    );
+    return { verdict: 'undecided', why, advice, evidence };
+  }
+  const { text: why, figures } = findings.find((finding) => finding.figures !== undefined)!;
+  return { verdict: 'holds', why, figures: figures!, evidence };
+}

@@ -125,7 +125,11 @@ export function fewerApart(set: Traits): Partial<Problem> {
  * The number of evictions that a budget allows while all replicas are healthy (pkg/controller/disruption:
  * getExpectedPodCount).
  */
-export function mostEvicted({ budget, budgetAmount, replicas }: Problem): number {
+export function mostEvicted({
+  budget,
+  budgetAmount,
+  replicas,
+}: Pick<Problem, 'budget' | 'budgetAmount' | 'replicas'>): number {
   const share = Math.ceil((replicas * budgetAmount) / 100);
   switch (budget) {
     case MIN_AVAILABLE:

@@ -1,4 +1,5 @@
 /** Whether the data of a set outlive its pods. Rules, the closing sentences of `prove`, and `plan` all ask here. */
+import { SYSTEM_FOLDERS } from '../../subject/data-volumes';
 import { foldersOf, isClaim, isLasting, type Mount, mountOf, volumeOf, whyLost } from './data-mounts';
 import {
   type LocatedContainer,
@@ -49,9 +50,6 @@ function isDatabase(subject: Pods, server: Server): boolean {
   if ((isTool && !mountsClaim(subject, server)) || withoutData?.test(containerText(container))) return false;
   return keepsData === true || (keepsDataIf !== undefined && holds(keepsDataIf, settings.everything));
 }
-
-/** Folders of a node that pods mount for other purposes than their data, such as /etc/localtime. */
-export const SYSTEM_FOLDERS = /^\/(?:etc|sys|proc|dev|run|var\/run|var\/log|usr\/share)(?:\/|$)/;
 
 /** The folder of the node behind a volume, if it is a hostPath volume. */
 export const nodeFolderOf = (subject: Pods, volume: string): string | undefined =>

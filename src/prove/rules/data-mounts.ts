@@ -1,4 +1,5 @@
 /** The volumes behind the data folders of a container, and the mounts to write for a known image. */
+import { isLastingSource } from '../../subject/data-volumes';
 import { type Path, POD, podOf, preparingContainers } from './pods';
 import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import type { DataFolder } from '../../images/engine';
@@ -14,9 +15,6 @@ import { OWN } from '../../subject/names/environment';
 import type { Pods } from '../../subject/pods';
 import { settingsOf } from '../../subject/settings';
 import { readDatabase } from '../../subject/database';
-
-/** Volumes that end with the pod, or that a database cannot write to (core/v1 VolumeSource). */
-const TRANSIENT = ['emptyDir', 'ephemeral', 'configMap', 'secret', 'projected', 'downwardAPI', 'image'];
 
 export type Mount = NonNullable<Container['volumeMounts']>[number];
 
@@ -36,8 +34,6 @@ export function isLasting(subject: Pods, volume: string): boolean {
   const source = volumeOf(subject, volume);
   return isClaim(subject, volume) || (source !== undefined && isLastingSource(source));
 }
-
-export const isLastingSource = (volume: object): boolean => !Object.keys(volume).some((key) => TRANSIENT.includes(key));
 
 /** The fields of the volume sources `secret`, `configMap` and `projected`. */
 export type ConfigSource = SecretVolumeSource & Partial<ProjectedVolumeSource>;

@@ -9,7 +9,7 @@ import { isProduct, type Product, productOf } from '../../images/parameters/tabl
 import { PATRONI } from '../../images/servers/patroni';
 import type { Settings } from '../../images/settings';
 import type { Container } from '../../manifest/api/types';
-import { isObject, type Json } from '../../manifest/json';
+import { isObject, type Json, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import type { Manifests } from '../../manifest/objects';
 import { type ParameterLine, PARAMETERS_KEY, parseParameters } from '../../manifest/parameters-file';
 import { yamlValue } from '../../manifest/yaml';
@@ -83,8 +83,14 @@ export function patroniSettings(workload: Pods): string | undefined {
   return variables?.find((variable) => variable.name === 'SETTINGS')?.value;
 }
 
+/** The configuration of a Patroni of others, in a variable or a file. Empty if the manifests do not show it. */
+export function patroniAmong({ variables, files }: Settings): JsonObject {
+  const texts = [...variables.values(), ...files.values()].filter((text) => text?.includes('bootstrap'));
+  return texts.map((text) => objectOrEmpty(yamlValue(text!))).find(({ bootstrap }) => isObject(bootstrap)) ?? {};
+}
+
 /** Finds each map `parameters`. An empty value stands for one with a variable. */
-function patroniArguments(settings: Json | undefined): string[] {
+export function patroniArguments(settings: Json | undefined): string[] {
   if (!isObject(settings)) return [];
   if (!isObject(settings.parameters)) return Object.values(settings).flatMap(patroniArguments);
   const entries = Object.entries(settings.parameters).filter(([, value]) => value !== '');

@@ -169,5 +169,7 @@ export const AT_LEAST_READY: Description = {
       ? [{ effect: 'no tick', words: `${subject.scaling.toZero} stops all pods` } as const]
       : []),
   ],
+  weaker: (stated) =>
+    [1, 2].filter((less) => stated.pods! > less).map((less) => ({ ...stated, pods: stated.pods! - less })),
   helpedBy: ['budget', 'rolling', 'guard', 'noMinReady', 'moreReplicas', 'policy'],
 };

@@ -4,8 +4,8 @@ import type { Traits } from '../../subject/traits';
 import type { Caveat } from '../caveats/caveat';
 import { edit, type Scenario, SCENARIOS } from '../question/scenarios';
 import { EDIT_REPLICAS } from '../../cluster/problem';
-import type { Manifests } from '../../manifest/objects';
-import type { DirectAnswer } from '../outages/answer';
+import type { Question } from '../facts/fact';
+import type { FactName } from '../evidence';
 
 /** The answer of an argument that needs no search. test/prove/counting.test.ts compares each with the whole search. */
 export interface Counted {
@@ -31,6 +31,7 @@ export type ChangeName =
   | 'published'
   | 'retention'
   | 'rolling'
+  | 'waitForPods'
   | 'zoneSpread';
 
 /** All that `prove` knows about one kind of stated guarantee, besides its monitor. */
@@ -38,8 +39,16 @@ export interface Description {
   readonly trials: (stated: Stated, set: Traits, faults: number) => readonly Trial[];
   /** The end of an autoscaler's range that is explored beside the replicas. */
   readonly worseEnd: 'minReplicas' | 'maxReplicas';
-  /** Present if the guarantee has no trials, because it needs no search. */
-  readonly answer?: (stated: Stated, subject: Subject, manifests: Manifests) => DirectAnswer;
+  /** The facts that it needs. Present if the guarantee has no trials, because it needs no search. */
+  readonly needs?: (question: Question) => readonly FactName[];
+  /** Present if it follows from the behaviour of the servers, and not from the rules of Kubernetes. */
+  readonly restsOnServers?: true;
+  /**
+   * Lines that promise less, the strongest first.
+   *
+   * @param lost the most pods that the outage of a line takes
+   */
+  readonly weaker?: (stated: Stated, subject: Subject, lost: (line: Stated) => number) => readonly Stated[];
   /** Why a field refutes it without a run. */
   readonly whySwitchedOff?: (stated: Stated, subject: Subject) => string | undefined;
   /** The caveats that depend on the line. Their claims are filled in. */

@@ -10,6 +10,8 @@ import { type Stated, statedBy, type StatedId, statedText } from '../../manifest
 import type { Subject } from '../../subject';
 import type { Traits } from '../../subject/traits';
 import type { Caveat, Claim } from '../caveats/caveat';
+import type { Question } from '../facts/fact';
+import { answerFrom, type DirectAnswer } from '../outages/answer';
 
 export const DESCRIPTIONS: { readonly [id in StatedId]: Description } = {
   'stated/starts-in-order': STARTS_IN_ORDER,
@@ -30,6 +32,12 @@ export const claimOf = (stated: Stated): Claim => ({
   operations: stated.during,
   line: statedText(stated),
 });
+
+/** Undefined for a guarantee that a search decides. */
+export function directAnswer(question: Question): DirectAnswer | undefined {
+  const needs = DESCRIPTIONS[question.stated.id].needs?.(question);
+  return needs && answerFrom(needs, question);
+}
 
 /** The caveats of the lines that a StatefulSet states. */
 export const caveatsOfLines = (subject: Subject): Caveat[] =>

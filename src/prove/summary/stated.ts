@@ -4,8 +4,10 @@ import { type Stated, type StatedId, statedText } from '../../manifest/stated';
 import type { Subject } from '../../subject';
 import type { Statement } from '../report';
 import type { Judged } from '../caveats/caveat';
-import type { Holds } from '../outages/answer';
+import { assumptionsIn } from '../outages/answer';
+import { DESCRIPTIONS } from '../stated';
 import { inProse } from '../../base/format';
+import type { Fact } from '../evidence';
 
 const NEED_READINESS: readonly StatedId[] = [
   'stated/starts-from-nothing',
@@ -18,8 +20,9 @@ export function statedStatements(
   stated: Stated,
   subject: Subject,
   { exceptions, limits }: Judged & { readonly verdict: 'proved' },
-  { assumes = [], restsOnServers }: Partial<Holds> = {},
+  evidence: readonly Fact[],
 ): Statement[] {
+  const [assumes, { restsOnServers }] = [assumptionsIn(evidence), DESCRIPTIONS[stated.id]];
   const guess = NEED_READINESS.includes(stated.id) && readinessGuess(subject);
   const detail = [assumes.length > 0 && `assuming that ${inProse(assumes)}`, guess].filter(Boolean).join('; ');
   const common = { topic: 'stated', guarantee: stated.id } as const;

@@ -119,6 +119,9 @@ export function proveSet(
   const losses = findLosses(subject, manifests);
   const missingLimits = losses ? noteMissingLimits(subject, manifests) : [];
   remarks.push(...missingLimits);
+  const evidence = stated.flatMap((each) =>
+    each.evidence ? { guarantee: statedText(each.stated!), facts: each.evidence } : [],
+  );
   const report: SetReport = {
     name: subject.name,
     namespace: subject.namespace,
@@ -141,6 +144,7 @@ export function proveSet(
       ...missingLimits,
     ],
     ...(remarks.length === 0 ? {} : { remarks }),
+    ...(evidence.length > 0 && { evidence }),
     ...(losses && { losses }),
     internal,
   };

@@ -5,7 +5,7 @@ import { runView } from './run-view';
 import type { Card, GuaranteesView, RunView, Section, TableView, Tone, View } from './view';
 import { EXIT } from '../../manifest/exit-code';
 import { otherWaysOf } from '../../prove/counterexample/lazy-counterexample';
-import { LOSSES, type LossTable } from '../../prove/losses/table';
+import { LOSSES, type LossTable } from '../../prove/loss-table';
 import type { Counterexample, Report, SetReport } from '../../prove/report';
 import { codeAt, type Source } from '../format/code-window';
 import { firstFew } from '../format/first-few';

@@ -7,7 +7,7 @@ import { hiddenText } from '../../manifest/secrets/public-values';
 import { fieldLines, objectLines } from './fields';
 import { type Fact, factsOfObject, titleOf } from './objects';
 import { findLosses } from '../../prove/losses';
-import { LOSSES, lossText } from '../../prove/losses/table';
+import { LOSSES, lossText } from '../../prove/loss-table';
 import { MIGRATION_ANNOTATION, SQL_MIGRATION_KEY } from '../../manifest/annotations';
 import { unique } from '../../manifest/grouped';
 import { type JsonObject, objectOrEmpty } from '../../manifest/json';

@@ -1,5 +1,5 @@
 /** The table of losses of a database in words. */
-import { type Fate, FATES, type Loss, LOSSES, type LossTable, lossText } from '../../prove/losses/table';
+import { type Fate, FATES, type Loss, LOSSES, type LossTable, lossText } from '../../prove/loss-table';
 import type { SetReport } from '../../prove/report';
 import { wrap } from '../format/layout';
 

@@ -1,3 +1,4 @@
+import { evidenceLines } from './evidence';
 import { testedStart } from './assurances';
 import { longFinding, place, repeatedFinding, shortFinding, unavoidableLimits, warning } from './finding';
 import { fails, findingOf, findings, type Finding, worstRule } from './findings';
@@ -64,6 +65,7 @@ function setText(set: SetReport, settings: Settings): string[] {
       : paragraph(keepsStated(set) ? keptLines(set, settings.palette) : [])),
     ...matrix(set, settings.palette),
     '',
+    ...evidenceLines(set.evidence),
     ...lossLines(set.losses),
     ...long.flatMap((finding, i) => {
       const earlier = long.slice(0, i).find((other) => sameCause(other, finding));

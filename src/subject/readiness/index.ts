@@ -14,7 +14,7 @@ import { type Engine, engineOf } from '../../images';
 import { containerText } from '../../images/container';
 import type { ProbeRow } from '../../images/engine';
 import { holds } from '../../images/fact';
-import { QUORUM_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
+import { QUORUM_ANNOTATION, READINESS_ANNOTATION, FAILOVER_ANNOTATION } from '../../manifest/annotations';
 import type { Container } from '../../manifest/api/types';
 import { NO_OBJECTS } from '../../manifest/nearby';
 import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
@@ -188,7 +188,8 @@ export function quorumOf({ object }: ManifestObject<StatefulSet>, { model }: Rea
       whyWithoutPeers(engine, object, container) === undefined
     );
   };
-  const areMembers = annotatedQuorum(object) !== null || model === READY_MAJORITY;
+  const isDeclared = object.metadata.annotations?.[FAILOVER_ANNOTATION] === 'majority';
+  const areMembers = isDeclared || annotatedQuorum(object) !== null || model === READY_MAJORITY;
   if (!(replicas > 1) || (!areMembers && !template.spec.containers.some(votes))) return undefined;
   return votersOf(object) || replicas;
 }

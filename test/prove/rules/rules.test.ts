@@ -6,6 +6,7 @@ import { STATIC_RULES } from '../../../src/prove/rules';
 import { subjectOf } from '../../../src/subject';
 
 const NOT_RULES = [
+  'assignments',
   'data-fate',
   'script-commands',
   'routes',

@@ -28,7 +28,7 @@ test.each(ENGINES)('the containers of $title have the variables of their scripts
 });
 
 test.each([
-  ['db-backup', /container upload of CronJob db-backup lacks .*STORE/],
+  ['db-backup', /container backup of CronJob db-backup lacks .*FOLDER/],
   ['db-accounts', /container passwords of Deployment db-accounts lacks .*SECRET/],
   ['db', /container valkey of StatefulSet db lacks .*POD_NAME/],
 ])('prove and plan fail for a patch that replaces the variables of %s', (name, message) => {

@@ -120,8 +120,8 @@ export class Guarantee {
   }
 
   /**
-   * When one node or zone stops, a majority stays ready if the pods vote, and otherwise one pod. A `StatefulDatabase`
-   * also loses no acknowledged write, keeps a pod of its pooler, and takes writes again without a person.
+   * When one node or zone stops, writes go on without a person, and no acknowledged write is lost. For a server that
+   * the checker does not know, also call `declareFailover`.
    *
    * @param outage `Outage.NODE` or `Outage.ZONE`
    */

@@ -38,7 +38,10 @@ function reopenedSuperuser(change: Edit): Detail[] {
   const wasImplied = old.some((key) => /^databases\b/.test(key)) && !present.includes('superuserAccess');
   if (!wasImplied || before.localSuperuser === undefined || after.localSuperuser !== undefined) return [];
   return [
-    detail('login', `${before.localSuperuser} can log in over the network again, which the option databases had closed`),
+    detail(
+      'login',
+      `${before.localSuperuser} can log in over the network again, which the option databases had closed`,
+    ),
     detail('instead', 'add superuserAccess: false to the options of the engine'),
   ];
 }

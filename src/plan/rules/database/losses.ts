@@ -2,7 +2,7 @@
 import { writtenHelpers } from './dumps';
 import { ruleFor } from '../rule';
 import { findLosses } from '../../../prove/losses';
-import { FATES, LOSSES, type LossRow, lossText } from '../../../prove/losses/table';
+import { FATES, LOSSES, type LossRow, lossText } from '../../../prove/loss-table';
 import type { Consequence } from '../../report';
 import { detail, warning } from '../details';
 

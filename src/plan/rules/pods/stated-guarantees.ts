@@ -1,5 +1,6 @@
 /** Stated guarantees that a change breaks, removes or adds. */
-import { brokenOnTheWay } from './stated-on-the-way';
+import { inheritedBy } from './inherited';
+import { answerAfter, brokenOnTheWay } from './stated-on-the-way';
 import { nearby } from '../../../manifest/nearby';
 import type { Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
@@ -14,13 +15,11 @@ import { brokenMessage, type StatedResult } from '../../../prove/verdict/stated'
 import { mistakesIn } from '../../../prove/verdict/stated/mistakes';
 import { type Subject, subjectOf } from '../../../subject';
 import { afterPruning } from '../../changes/pod-change';
+import type { UnchangedSet, UpdatedSet } from '../../changes/set-change';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Detail } from '../../report';
 import { breaks, detail, warning } from '../details';
 import { ruleFor } from '../rule';
-import { limitOf } from '../../../environment/outages/limit';
-import { groundOfServers, staysIn } from '../../../subject/grounds';
-import { lostPlace } from '../../../prove/stated/outages';
 
 const QUERY = wholeQuery({ faults: 1, maxStates: MAX_STATES, reduces: true });
 const kindsFor = perObject((explorations: Explorations) => kindsOf(QUERY, explorations));
@@ -51,19 +50,22 @@ function undecidedDetails({ stated, cells }: StatedResult): Detail[] {
   ];
 }
 
-/** New rules move no volume, so they say nothing about pods that were placed without them. */
-function earlierPlaces(stated: Stated, before: Subject, after: Subject, surroundings: Surroundings): Detail[] {
-  if (stated.id !== 'stated/survives' && stated.id !== 'stated/ready-after-loss') return [];
-  const place = lostPlace(stated);
-  if (before.replicas < 2 || !staysIn(after, place)) return [];
-  const mostIn = (subject: Subject, manifests: Manifests): number =>
-    limitOf(groundOfServers(subject, manifests, before.replicas), place, true).most;
-  const most = mostIn(before, surroundings.before);
-  if (most <= mostIn(after, afterPruning(surroundings))) return [];
+/** New rules move no pod or volume, and a new schedule takes no backup at once. */
+function ofThePast(stated: Stated, change: UpdatedSet | UnchangedSet): Detail[] {
+  const answer = answerAfter(stated, change);
+  if (answer === undefined || answer.verdict === 'holds') return [];
+  const isOfBackups = answer.evidence.some(({ name, isAgainst }) => isAgainst && name === 'backups');
+  const [crowd] =
+    stated.outage === 'zone' || stated.outage === 'node' ? [inheritedBy(change).crowdIn(stated.outage)] : [];
   return [
-    detail('stated', `the guarantee ${quoted(stated)} is proved only for new volumes`),
-    detail('why', `the old rules allowed ${most} pods in one ${place}, and their volumes keep them there`),
-    detail('check', `with kubectl get pods -o wide that the pods already run in different ${place}s`),
+    detail(
+      'stated',
+      `the guarantee ${quoted(stated)} ${isOfBackups ? 'holds only after the next backup' : 'is proved only for new pods and volumes'}`,
+    ),
+    detail('why', (isOfBackups ? undefined : crowd?.why) ?? answer.why),
+    isOfBackups
+      ? detail('instead', answer.advice!)
+      : detail('check', 'with diagnose after the merge where the pods run. It prints the commands that move them'),
   ];
 }
 
@@ -114,7 +116,7 @@ export const statedGuarantees = ruleFor(['created', 'updated', 'unchanged'], (ch
   const doubts = [
     ...lost,
     ...accepted,
-    ...proved.flatMap((stated) => (before ? earlierPlaces(stated, before, after, surroundings) : [])),
+    ...proved.flatMap((stated) => (change.kind === 'created' ? [] : ofThePast(stated, change))),
   ];
   if (doubts.length > 0) return warning('stated', doubts);
   const details = proved

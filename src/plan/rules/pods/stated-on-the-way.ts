@@ -12,9 +12,9 @@ import type { UnchangedSet, UpdatedSet } from '../../changes/set-change';
 import { hasOrdinal, ordinalsOf } from '../../controller/run';
 import { endingOfChange } from '../../controller/transition';
 import { listPods } from '../details';
-import { afterLoss, readyNeed } from '../../../prove/outages/ready-after-loss';
-import { survivalNeed } from '../../../prove/outages/survives';
-import { lostPlace } from '../../../prove/stated/outages';
+import { inheritedBy } from './inherited';
+import type { DirectAnswer } from '../../../prove/outages/answer';
+import { directAnswer } from '../../../prove/stated';
 
 type Change = UpdatedSet | UnchangedSet;
 type Broken = Required<Pick<Diagnostic, 'reason' | 'advice'>>;
@@ -23,6 +23,16 @@ type Check = (stated: Stated, change: Change) => Broken | undefined;
 /** As in `prove`. */
 const FAULTS = 1;
 
+/** The facts of a guarantee that needs no search, for the old pods and volumes under the new manifests. */
+export const answerAfter = (stated: Stated, change: Change): DirectAnswer | undefined =>
+  isSearched(stated.id)
+    ? undefined
+    : directAnswer({
+        stated,
+        subject: { ...change.after, inherited: inheritedBy(change) },
+        manifests: afterPruning(change.surroundings),
+      });
+
 /** A tool deletes the StatefulSet with its pods, and creates it again. */
 const recreated: Check = ({ id, during }, { applied, surroundings }) =>
   (during?.includes('update') ?? id.startsWith('stated/updates-')) && surroundings.sync.recreationOf(applied)
@@ -30,9 +40,15 @@ const recreated: Check = ({ id, during }, { applied, surroundings }) =>
     : undefined;
 
 /** An autoscaler raises the number again only some time after the controller has stopped the pods. */
-const droppedReplicas: Check = ({ id, pods = 0 }, { before, after, manifest }) => {
-  if (id !== 'stated/at-least-ready' || hasReplicasField(manifest.raw)) return undefined;
-  if (after.replicas >= before.replicas || after.replicas >= pods) return undefined;
+const droppedReplicas: Check = (stated, change) => {
+  const { id, pods = 0 } = stated;
+  const { before, after, manifest } = change;
+  if (hasReplicasField(manifest.raw) || after.replicas >= before.replicas) return undefined;
+  const isTooFew =
+    id === 'stated/at-least-ready'
+      ? after.replicas < pods
+      : stated.outage && answerAfter(stated, change)?.verdict === 'breaks';
+  if (!isTooFew) return undefined;
   return {
     reason: `without replicas, the StatefulSet is scaled to ${plural(after.replicas, 'pod')} until its autoscaler acts`,
     advice: `keep replicas: ${before.replicas} beside the autoscaler`,
@@ -70,13 +86,12 @@ const unselectedPods: Check = ({ during = [], pods = 0 }, { before, after, surro
 };
 
 /** The controller removes the highest ordinals, wherever they run. */
-const unevenSpread: Check = (stated, { before, after, surroundings }) => {
-  const { id, pods = 0 } = stated;
-  if (after.replicas >= before.replicas || (id !== 'stated/survives' && id !== 'stated/ready-after-loss'))
-    return undefined;
-  const need = id === 'stated/survives' ? survivalNeed(after) : readyNeed(pods, after);
-  const answer = afterLoss(need, lostPlace(stated), after, afterPruning(surroundings), before.replicas);
-  if (answer.verdict === 'holds') return undefined;
+const unevenSpread: Check = (stated, change) => {
+  const answer = change.after.replicas < change.before.replicas ? answerAfter(stated, change) : undefined;
+  const isOfBackups = answer?.evidence.some(
+    ({ name, isAgainst }) => isAgainst && name === 'backups' && stated.outage === 'cluster',
+  );
+  if (answer === undefined || answer.verdict === 'holds' || isOfBackups) return undefined;
   return {
     reason: answer.why,
     advice:

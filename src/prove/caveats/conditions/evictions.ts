@@ -5,12 +5,11 @@ import type { Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { restrictSelector, selectorKeys, selects } from '../../../manifest/selector';
 import { podName, type Subject } from '../../../subject';
-import { POD_NAME_LABEL } from '../../../subject/surroundings';
+import { POD_NAME_LABEL, POD_INDEX_LABEL } from '../../../subject/surroundings';
 import { mostEvicted } from '../../question/fewer';
 import { podLabels } from '../../rules/pods';
 import { othersSelected } from '../../rules/workloads';
 
-const POD_INDEX_LABEL = 'apps.kubernetes.io/pod-index';
 const REVISION_LABEL = 'controller-revision-hash';
 /** More pods than the largest cluster has nodes. */
 const MOST_PODS = 10_000;

@@ -17,7 +17,11 @@ import { ON_LIVE_SET } from '../../question/guarantees/boot';
 import { DESCRIPTIONS } from '../../stated';
 import type { ChangeName } from '../../stated/description';
 import { BY_ZONE } from '../../../cluster/placement';
-import { HOSTNAME, ZONE } from '../../../environment/profile';
+import type { Cluster } from '../../../environment';
+import { immediateClass, waitForConsumerAdvice } from '../../../environment/placement/refused-claim';
+import { namesAsked } from '../../../environment/placement/topology';
+import { HOSTNAME, ZONE, ZONE_KEYS } from '../../../environment/profile';
+import { USUAL_ZONES } from '../../../subject/uneven-spread';
 
 /** A merge patch for an object, in which null removes a field. A new object has no `object`. */
 interface Patch {
@@ -30,6 +34,8 @@ export interface ManifestChange {
   readonly field: string;
   readonly text: string;
   readonly patches: readonly Patch[];
+  /** Present if it changes the description of the cluster. */
+  readonly cluster?: Partial<Cluster>;
 }
 
 /** Each function returns its changes only if they can change something. */
@@ -162,18 +168,37 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
   zoneSpread(subject, _, manifests) {
     const { selector: labelSelector, template } = subject.manifest.object.spec;
     const others = (template.spec.topologySpreadConstraints ?? []).filter(({ topologyKey }) => topologyKey !== ZONE);
-    const spread = { topologyKey: ZONE, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector };
+    const zones = subject.cluster.nodes && new Set(subject.cluster.nodes.map(({ labels }) => labels[ZONE])).size;
+    // The scheduler counts only the zones that have a node at that moment.
+    const least = (zones ?? USUAL_ZONES) >= USUAL_ZONES && namesAsked(template.spec, ZONE_KEYS).length === 0;
+    const spread = {
+      topologyKey: ZONE,
+      maxSkew: 1,
+      whenUnsatisfiable: 'DoNotSchedule',
+      labelSelector,
+      ...(least && { minDomains: USUAL_ZONES }),
+    };
+    const domains = least ? `, minDomains: ${USUAL_ZONES}` : '';
     return when(
       !subject.placement.spread.some(({ domain, maxSkew }) => domain === BY_ZONE && maxSkew === 1),
       'topologySpreadConstraints',
       isOwnConstruct(subject)
-        ? 'write topologySpreadConstraints: [{ topology: Topology.ZONE }]'
-        : `spread these pods by ${ZONE} in topologySpreadConstraints, with maxSkew: 1 and whenUnsatisfiable: DoNotSchedule`,
+        ? `write topologySpreadConstraints: [{ topology: Topology.ZONE${domains} }]`
+        : `spread these pods by ${ZONE} in topologySpreadConstraints, with maxSkew: 1${domains} and whenUnsatisfiable: DoNotSchedule`,
       inPod(subject, { topologySpreadConstraints: [...others, spread] }),
       ...inPooler(subject, manifests, (ofPooler) => ({
         topologySpreadConstraints: [{ ...spread, labelSelector: ofPooler, matchLabelKeys: ['pod-template-hash'] }],
       })),
     );
+  },
+  waitForPods(subject) {
+    const immediate = immediateClass(subject);
+    if (immediate === undefined) return [];
+    const storageClasses = subject.cluster.storageClasses.map((each) =>
+      each === immediate ? { ...each, volumeBindingMode: 'WaitForFirstConsumer' as const } : each,
+    );
+    const text = waitForConsumerAdvice(immediate.name);
+    return [{ field: 'volumeBindingMode', text, patches: [], cluster: { storageClasses } }];
   },
   // Members that vote stay an odd number.
   moreReplicas(subject, pods) {
@@ -232,5 +257,9 @@ export function withChanges({ subject, manifests }: Edited, changes: readonly Ma
   ]) as Manifests;
   const hasGuardPolicies = subject.cluster.hasGuardPolicies || changes.some(({ field }) => field === 'guards');
   const set = edited.statefulSets[0] ?? subject.manifest;
-  return { subject: subjectOf(set, subject.kubernetes, all, { ...subject.cluster, hasGuardPolicies }), manifests: all };
+  const cluster = changes.reduce((sum, change) => ({ ...sum, ...change.cluster }), {
+    ...subject.cluster,
+    hasGuardPolicies,
+  });
+  return { subject: subjectOf(set, subject.kubernetes, all, cluster), manifests: all };
 }

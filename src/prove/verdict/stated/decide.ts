@@ -1,7 +1,6 @@
 /** Counts or explores the trials of one stated guarantee for one StatefulSet. */
 import { plural } from '../../../base/format';
 import { MAX_NODES } from '../../../cluster/placement';
-import type { Placement } from '../../../manifest/diagnostic';
 import { unique } from '../../../manifest/grouped';
 import type { Stated } from '../../../manifest/stated';
 import { type Subject, subjectWith } from '../../../subject';
@@ -10,7 +9,7 @@ import type { RunQuery } from '../../question';
 import { isUnrestricted } from '../../question/fewer';
 import { problemOf } from '../../question/scenarios';
 import { STATIC } from '../../report';
-import { claimOf, DESCRIPTIONS, trialsOf } from '../../stated';
+import { claimOf, DESCRIPTIONS, directAnswer, trialsOf } from '../../stated';
 import type { Trial } from '../../stated/description';
 import type { Decision, UnrenderedRefutation } from '../decision';
 import type { Explorations } from '../explorations';
@@ -20,7 +19,7 @@ import { undecidedCell } from '../named';
 import { scenarioCells } from '../scenario-cells';
 import { SetExplorer } from '../set-explorer';
 import type { Manifests } from '../../../manifest/objects';
-import type { DirectAnswer, Holds } from '../../outages/answer';
+import type { DirectAnswer } from '../../outages/answer';
 
 export interface StatedRun {
   readonly query: RunQuery;
@@ -33,11 +32,8 @@ export interface StatedAnswer {
   readonly decisions: readonly Decision[];
   /** Why it is refuted without a run. */
   readonly refutedBy?: string;
-  /** For such a refutation: what may help, although no run shows it. */
-  readonly advice?: string;
-  readonly placement?: Placement;
-  /** Present if it is proved without a search. */
-  readonly holds?: Holds;
+  /** Present if the guarantee needs no search. */
+  readonly direct?: DirectAnswer;
   /** The scenarios that the query leaves out. */
   readonly leftOut: readonly string[];
 }
@@ -69,7 +65,7 @@ export function decideStated(
     return doubt !== undefined;
   };
   if (isDoubted(STATIC)) return { decisions, leftOut };
-  const direct = DESCRIPTIONS[stated.id].answer?.(stated, subject, manifests);
+  const direct = directAnswer({ stated, subject, manifests });
   if (direct !== undefined) return withoutSearch(stated, direct);
   const refutedBy = DESCRIPTIONS[stated.id].whySwitchedOff?.(stated, subject);
   if (refutedBy !== undefined) return { decisions, refutedBy, leftOut };
@@ -100,13 +96,13 @@ export function decideStated(
   return { decisions, leftOut: unique(leftOut) };
 }
 
-function withoutSearch({ id }: Stated, answer: DirectAnswer): StatedAnswer {
-  if (answer.verdict === 'breaks')
-    return { decisions: [], refutedBy: answer.why, advice: answer.advice, placement: answer.placement, leftOut: [] };
-  if (answer.verdict === 'undecided') return { decisions: [{ cell: undecidedCell(id, answer.why) }], leftOut: [] };
-  const claim = `${answer.restsOnServers ? 'From the settings and the backups' : 'By counting'}: ${answer.why}.`;
+function withoutSearch({ id }: Stated, direct: DirectAnswer): StatedAnswer {
+  if (direct.verdict === 'breaks') return { decisions: [], refutedBy: direct.why, direct, leftOut: [] };
+  if (direct.verdict === 'undecided')
+    return { decisions: [{ cell: undecidedCell(id, direct.why) }], direct, leftOut: [] };
+  const claim = `${DESCRIPTIONS[id].restsOnServers ? 'From the settings and the backups' : 'By counting'}: ${direct.why}.`;
   const cell = { guarantee: id, scenario: STATIC, verdict: 'PROVED', claim, severity: 'error', witnesses: [] } as const;
-  return { decisions: [{ cell }], holds: answer, leftOut: [] };
+  return { decisions: [{ cell }], direct, leftOut: [] };
 }
 
 const explorerFor = ({ id }: Stated, set: Subject, { query, explorations }: StatedRun, most = Infinity): SetExplorer =>

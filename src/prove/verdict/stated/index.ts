@@ -1,4 +1,5 @@
 /** The cells and statements for the guarantees that a StatefulSet states. */
+import { once } from '../../../manifest/once';
 import { decideStated, isRefuted, type StatedRun } from './decide';
 import { type Mistake, mistakesIn } from './mistakes';
 import { inProse } from '../../../base/format';
@@ -13,7 +14,11 @@ import { type Answer, answersIn, renderCell } from '../decision';
 import type { Judged } from '../../caveats/caveat';
 import { judge, reasonOf } from '../judge';
 import { areNamed, undecidedCell } from '../named';
-import type { Figures } from '../../outages/answer';
+import { establish } from '../../facts';
+import type { Figures } from '../../facts/fact';
+import { evidenceIn } from '../../outages/answer';
+import { strongestBelow } from './weaker';
+import type { Fact } from '../../evidence';
 
 export interface StatedResult {
   /** Absent for the mistakes in the annotation. */
@@ -25,6 +30,8 @@ export interface StatedResult {
   readonly statements: readonly Statement[];
   /** Present if it is proved without a search. */
   readonly figures?: Figures;
+  /** Absent if it is not checked. */
+  readonly evidence?: readonly Fact[];
 }
 
 /** The advice for a refuted guarantee, if a change was found. */
@@ -51,10 +58,11 @@ const notChecked = (stated: Stated, because: string): StatedResult => ({
   statements: [uncheckedStatement(stated, because)],
 });
 
-const fallback = (advice: string | undefined): string =>
-  advice
-    ? `no change is proved to help. Try this: ${advice}`
-    : 'no field, replica or guard that was tried helps. State less';
+/** For a refuted line without a proved remedy. */
+function fallback(advice: string | undefined, weaker: string | undefined): string {
+  if (advice) return `no change is proved to help. Try this: ${advice}${weaker ? `. Or ${weaker}` : ''}`;
+  return `no field, replica or guard that was tried helps. Instead, ${weaker ?? 'remove the line'}`;
+}
 
 export const brokenMessage = ({ name }: Subject, stated: Stated): string =>
   `${name} does not keep its guarantee "${statedText(stated)}"`;
@@ -67,26 +75,29 @@ function resultOf(
   remedyFor?: RemedyFor,
 ): StatedResult {
   const answer = decideStated(stated, { subject, manifests }, run, remedyFor !== undefined);
+  const { refutedBy: reason, direct } = answer;
   const remedy = isRefuted(answer) ? remedyFor?.(stated) : undefined;
+  const weaker = once(() => remedyFor && strongestBelow(stated, { subject, manifests }, run));
   const message = brokenMessage(subject, stated);
   const finding = { rule: stated.id, severity: 'error', message, where: subject.manifest.at(...STATED_PATH) } as const;
   const cells = answer.decisions.map((decision): Cell => {
     const cell = renderCell(subject, decision, { scenarios: [] });
+    if (direct?.verdict === 'undecided')
+      return undecidedCell(
+        stated.id,
+        `${direct.why}. To decide it: ${direct.advice}${weaker() ? `. Or ${weaker()}` : ''}`,
+      );
     if (cell.verdict !== 'REFUTED') return cell;
-    const { reason, advice } = cell.diagnostic;
-    return { ...cell, severity: 'error', diagnostic: { ...finding, reason, advice: remedy ?? fallback(advice) } };
+    const advice = remedy ?? fallback(cell.diagnostic.advice, weaker());
+    return { ...cell, severity: 'error', diagnostic: { ...finding, reason: cell.diagnostic.reason, advice } };
   });
-  const { refutedBy: reason, placement } = answer;
-  if (reason !== undefined)
-    cells.push(
-      byReading(subject, {
-        ...finding,
-        reason,
-        advice: remedy ?? fallback(answer.advice),
-        ...(placement && { placement }),
-      }),
-    );
-  const result = { stated, cells, answers: answer.decisions.flatMap(answersIn), statements: [] };
+  if (reason !== undefined) {
+    const { advice, placement } = direct?.verdict === 'breaks' ? direct : {};
+    const details = { reason, advice: remedy ?? fallback(advice, weaker()), ...(placement && { placement }) };
+    cells.push(byReading(subject, { ...finding, ...details }));
+  }
+  const evidence = direct?.evidence ?? evidenceIn(establish(['controller'], { stated, subject, manifests }));
+  const result = { stated, cells, answers: answer.decisions.flatMap(answersIn), statements: [], evidence };
   const judged = judge(claimOf(stated), cells, run.caveats);
   if (judged.verdict === 'refuted')
     return { ...result, verdict: 'refuted', cells: cells.filter((cell) => !isOpen(cell)) };
@@ -97,8 +108,8 @@ function resultOf(
     return {
       ...result,
       verdict: 'proved',
-      figures: answer.holds?.figures,
-      statements: statedStatements(stated, subject, judged, answer.holds),
+      figures: direct?.verdict === 'holds' ? direct.figures : undefined,
+      statements: statedStatements(stated, subject, judged, evidence),
     };
   const { verdict, statements } = notChecked(stated, `the run leaves out ${inProse(answer.leftOut)}`);
   return { ...result, verdict, statements };

@@ -3,7 +3,7 @@ import { changesFor, type Edited, type ManifestChange, withChanges } from './cha
 import { decideStated, isRefuted, type StatedRun } from './decide';
 import type { Diagnostic } from '../../../manifest/diagnostic';
 import { GUARANTEES_ANNOTATION } from '../../../manifest/annotations';
-import { type Stated, statedBy, statedText } from '../../../manifest/stated';
+import { type Stated, statedBy, statedText, isSearched } from '../../../manifest/stated';
 import { SCENARIOS } from '../../question/scenarios';
 
 const MOST_CHANGES = 4;
@@ -59,8 +59,10 @@ export function remedyFor(
       const text = changes.map((change) => change.text).join(', and ');
       const lost = kept.find((each) => isBroken(each, edited));
       if (lost !== undefined) {
+        // For a line about outages, its facts say what the cluster lacks if the pods would not start.
         const fields = changes.map(({ field }) => field).join(' and ');
-        obstacle ??= `no change that was tried helps: a change of ${fields} would break "${statedText(lost)}". State less`;
+        if (lost !== STARTS || isSearched(refuted.id))
+          obstacle ??= `no change that was tried helps: a change of ${fields} would break "${statedText(lost)}". Keep only one of the two`;
         continue;
       }
       if (++runs > MOST_WHOLE_RUNS) return obstacle;

@@ -1,5 +1,5 @@
 /** The table of losses of a `StatefulDatabase`, as reports have it. */
-import type { Sentence } from '../../manifest/diagnostic';
+import type { Sentence } from '../manifest/diagnostic';
 
 /** The likeliest first. */
 export const LOSSES = ['pod', 'node', 'volume', 'zone', 'cluster'] as const;
@@ -27,6 +27,11 @@ export interface Outcome {
   /** Whether somebody has to act before the database is whole and takes writes. */
   readonly acts: 'nobody' | 'you';
   readonly recovery: Sentence;
+}
+
+/** An outcome with the place that has the newest writes after it. */
+export interface Kept extends Outcome {
+  readonly keptBy: 'copies' | 'volume' | 'backups';
 }
 
 export interface LossRow extends Outcome {

@@ -1,5 +1,5 @@
 /** The pods that stay ready when one node or zone stops, in the placement of a running cluster. */
-import { breaks, type DirectAnswer, undecided } from './answer';
+import { against, type Finding, read, unknown } from './fact';
 import { inProse, plural } from '../../base/format';
 import type { Place } from '../../environment/outages/ground';
 import type { Subject } from '../../subject';
@@ -17,8 +17,9 @@ export function afterLossNow(
   { pods: needed, voters }: { readonly pods: number; readonly voters?: number },
   place: Place,
   ready: readonly PlacedPod[],
-  { name, start, replicas }: Subject,
-): DirectAnswer {
+  { name, start, replicas }: Pick<Subject, 'name' | 'start' | 'replicas'>,
+): Finding {
+  const sources = ['the running pods'];
   const votes = (pod: PlacedPod): boolean => Number(pod.name.slice(name.length + 1)) - start < voters!;
   function lackOf(left: readonly PlacedPod[]): string | undefined {
     if (left.length < needed)
@@ -28,7 +29,7 @@ export function afterLossNow(
   }
 
   const count = `${ready.length} of ${plural(replicas, 'pod')} ${ready.length === 1 ? 'is' : 'are'} ready`;
-  if (ready.length === 0) return breaks(count);
+  if (ready.length === 0) return against(count, undefined, sources);
   const prefix = ready.length < replicas ? `${count}, and ` : '';
   const unplaced = ready.filter((pod) => pod[place] === undefined);
   // Where the zone is not known, a zone has at least the pods of one node.
@@ -36,14 +37,11 @@ export function afterLossNow(
   for (const [at, pods] of groups) {
     const lack = lackOf(ready.filter((pod) => !pods.includes(pod)));
     const where = `${pods[0].node === at ? 'on' : 'in'} ${at}`;
-    if (lack !== undefined) return breaks(`${prefix}${areText(pods)} ${where}. Without ${at}, ${lack}`);
+    if (lack !== undefined)
+      return against(`${prefix}${areText(pods)} ${where}. Without ${at}, ${lack}`, undefined, sources);
   }
-  if (unplaced.length > 0) return undecided(`the input does not show the zone of the node ${unplaced[0].node}`);
+  if (unplaced.length > 0)
+    return unknown(`the input does not show the zone of the node ${unplaced[0].node}`, 'give diagnose the nodes');
   const lost = groups[0][1].length;
-  return {
-    verdict: 'holds',
-    why: `${count}, and no ${place} has more than ${lost} of them`,
-    assumes: [],
-    figures: { lost },
-  };
+  return { ...read(`${count}, and no ${place} has more than ${lost} of them`, sources), figures: { lost } };
 }
