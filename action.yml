@@ -9,16 +9,13 @@ inputs:
     description: Options for both commands, such as --kubernetes 1.36
     default: ''
   fetch:
-    description: If true, charts and remote bases are pulled; for a pull request, only from addresses that its base names
-    default: 'false'
+    description: Unless false, charts and remote bases are pulled; for a pull request, only from addresses that its base names
+    default: 'true'
   changes-only:
     description: If true, a pull request is judged only by what it changes, and prove runs only for other events
     default: 'false'
   report-only:
-    description: If true, findings do not fail the job
-    default: 'false'
-  strict:
-    description: If true, the job also fails where something could not be judged
+    description: If true, the job only reports, and never fails
     default: 'false'
   comment:
     description: If false, the plan is not posted as a comment on the pull request
@@ -47,7 +44,6 @@ runs:
       STATEFUL_FETCH: ${{ inputs.fetch }}
       STATEFUL_CHANGES_ONLY: ${{ inputs.changes-only }}
       STATEFUL_REPORT_ONLY: ${{ inputs.report-only }}
-      STATEFUL_STRICT: ${{ inputs.strict }}
       STATEFUL_COMMENT: ${{ inputs.comment }}
       STATEFUL_COMMAND: ${{ inputs.command }}
       STATEFUL_TOKEN: ${{ github.token }}

@@ -7,8 +7,8 @@ stateful-sets:
   variables:
     GIT_DEPTH: 0
     STATEFUL_PATH: .
-    # If "true", charts and remote bases are pulled from the addresses that the target branch names.
-    STATEFUL_FETCH: "false"
+    # Unless "false", charts and remote bases are pulled from the addresses that the target branch names.
+    STATEFUL_FETCH: "true"
     STATEFUL_REPOSITORY: https://github.com/cdk8s-stateful/cdk8s-stateful.git
     # The branch, tag or commit from which the program is built.
     STATEFUL_REF: main

@@ -12,7 +12,7 @@ const words = (text = '') => text.split(/\s+/).filter(Boolean);
 
 export const PATH = env.STATEFUL_PATH || '.';
 export const OPTIONS = words(env.STATEFUL_OPTIONS);
-const FETCHES = env.STATEFUL_FETCH === 'true' || OPTIONS.includes('--fetch');
+const FETCHES = env.STATEFUL_FETCH !== 'false' || OPTIONS.includes('--fetch');
 
 /** Whether this word of the options is `--accept` or its value, which only `plan` takes. */
 const isAcceptance = (index) => /^--accept(?:=|$)/.test(OPTIONS[index]) || OPTIONS[index - 1] === '--accept';
@@ -98,15 +98,16 @@ export function check({ base, temporary, outputsOf }) {
 }
 
 /**
- * A job fails for a finding (1), a mistake in a file or an option (2), and a program that crashed or was killed, which
- * has checked nothing. An incomplete judgement (3) is a notice, unless the user asks for strictness.
+ * A job passes only if each command has checked everything, and found nothing that fails. A finding (1), a mistake (2)
+ * and a program that crashed or was killed come before an incomplete judgement (3).
  */
 export function outcomeOf(codes) {
-  const all = Object.values(codes).map((code) => code ?? 1);
+  const failures = Object.values(codes)
+    .map((code) => code ?? 1)
+    .filter((code) => code !== 0);
   const open = Object.entries(codes).filter(([, code]) => ![0, 1, 2].includes(code));
-  const strict = env.STATEFUL_STRICT === 'true' && all.includes(3) ? 3 : 0;
   return {
-    exitCode: env.STATEFUL_REPORT_ONLY === 'true' ? 0 : (all.find((code) => code !== 0 && code !== 3) ?? strict),
+    exitCode: env.STATEFUL_REPORT_ONLY === 'true' ? 0 : (failures.find((code) => code !== 3) ?? failures[0] ?? 0),
     notices: open.map(([name, code]) =>
       code === 3
         ? `${name} could not judge everything: its report says what is left out`

@@ -20,5 +20,4 @@ const { status } = spawnSync(
   [join(folder, 'lib', 'cli', 'index.js'), 'prove', ...process.argv.slice(2)],
   { stdio: 'inherit' },
 );
-// Something that could not be judged does not stop a commit.
-process.exitCode = status === 3 ? 0 : (status ?? 1);
+process.exitCode = status ?? 1;

@@ -105,21 +105,22 @@ test('code of the pull request does not get the token', async () => {
   expect(log).toMatch(/^undefined\nundefined\n/);
 });
 
-test.each([{ fetch: 'true' }, { options: '--fetch' }] as Record<string, string>[])(
-  'with %j, only plan fetches for a pull request',
-  async (inputs) => {
-    const { log } = await runStep({ command: 'echo', ...inputs });
-    expect(
-      log
-        .split('\n')
-        .slice(0, 2)
-        .map((line) => [line.split(' ')[0], line.includes('--fetch')]),
-    ).toEqual([
-      ['plan', true],
-      ['prove', false],
-    ]);
-  },
-);
+test.each<[Record<string, string>, boolean]>([
+  [{}, true],
+  [{ fetch: 'false' }, false],
+  [{ fetch: 'false', options: '--fetch' }, true],
+])('with %j, whether plan fetches for a pull request is %s, and prove does not', async (inputs, fetches) => {
+  const { log } = await runStep({ command: 'echo', ...inputs });
+  expect(
+    log
+      .split('\n')
+      .slice(0, 2)
+      .map((line) => [line.split(' ')[0], line.includes('--fetch')]),
+  ).toEqual([
+    ['plan', fetches],
+    ['prove', false],
+  ]);
+});
 
 // https://github.com/lablup/backend.ai/pull/11862
 test('a pull request does not fail for the changes of others, although base.sha is older than the merge', async () => {
@@ -142,12 +143,12 @@ test('two uses in one workflow keep their own comment, SARIF file and analysis',
 });
 
 test.each([
-  [3, 'false', 0],
+  [3, 'false', 3],
   [70, 'false', 70],
-  [3, 'true', 3],
+  [3, 'true', 0],
   [2, 'false', 2],
-])('exit code %d with strict: %s ends the step with %d', async (code, strict, expected) => {
-  const { status, log } = await runStep({ command: `node -e process.exit(${code})`, strict });
+])('exit code %d with report-only: %s ends the step with %d', async (code, reportOnly, expected) => {
+  const { status, log } = await runStep({ command: `node -e process.exit(${code})`, 'report-only': reportOnly });
   expect([status, log.includes('::notice::prove ')]).toEqual([expected, code !== 2]);
 });
 
@@ -185,7 +186,7 @@ test.each([
   writeJson('package-lock.json', { lockfileVersion: 3, packages: { '': {} } });
   git('add', '.');
   git('commit', '-qm', 'Add packages');
-  const { log } = await runStep({ command: 'echo' }, { base });
+  const { log } = await runStep({ command: 'echo', fetch: 'false' }, { base });
   expect(log.includes('has run')).toBe(hasApp);
 });
 

@@ -57,13 +57,13 @@ test('another pipeline asks for the present target', async () => {
   ).toBe(0);
 });
 
-test('something that is not judged is a notice, unless the job is strict', async () => {
+test('something that is not judged fails the job, unless the job only reports', async () => {
   const variables = { STATEFUL_COMMAND: 'node -e process.exit(3)' };
   expect(await runJob(variables)).toMatchObject({
-    status: 0,
+    status: 3,
     log: expect.stringContaining('Notice: prove could not judge everything'),
   });
-  expect((await runJob({ ...variables, STATEFUL_STRICT: 'true' })).status).toBe(3);
+  expect((await runJob({ ...variables, STATEFUL_REPORT_ONLY: 'true' })).status).toBe(0);
 });
 
 test('the job of the guide lets plan fetch, and judges only the change', async () => {
