@@ -15,6 +15,12 @@ export const QUORUM_ANNOTATION = 'cdk8s-stateful/quorum';
  */
 export const FAILOVER_ANNOTATION = 'cdk8s-stateful/failover';
 
+/**
+ * `true`: nobody needs the data, so `plan` lets a change delete them. It stands on a StatefulSet, a Deployment, a PVC
+ * or a custom resource, or for a whole stage on its Namespace, Application, Kustomization or HelmRelease.
+ */
+export const DISPOSABLE_ANNOTATION = 'cdk8s-stateful/disposable';
+
 /** Findings that the author accepts: `<rule>: <reason>`, one per line. */
 export const ACCEPT_ANNOTATION = 'cdk8s-stateful/accept';
 

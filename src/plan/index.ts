@@ -8,6 +8,7 @@ import { type Acceptance, applyAcceptances } from './acceptance';
 import { definedGroup, type Definitions, definitionsIn, type Schemas, schemasIn } from './apply/custom';
 import { buildLiveCluster } from './live';
 import { chartDefinitions } from './units/chart-definitions';
+import { withMovedObjects } from './units/moves';
 import { otherUnitsIn, type Untouched } from './units/other-units';
 import { refusedRelease } from './units/refused-release';
 import { waitingUnits } from './units/waiting-units';
@@ -54,6 +55,8 @@ export interface RepositoryPlanOptions extends PlanOptions {
 
 /** The changed files, and the parts of the change that no unit of the plan covers. */
 export interface FileCoverage extends Required<Pick<Plan, 'files' | 'notChecked'>> {
+  /** Whether the change reaches a release, a chart or another unit whose objects were not read. */
+  readonly hasUnopened: boolean;
   /** Whether an object, such as a HelmRelease, declares a unit of the plan, which shows the effects of its change. */
   readonly isFollowed: (object: Pick<WrittenObject, 'kind' | 'name'>) => boolean;
 }
@@ -63,12 +66,13 @@ export const plan = (before: PlanInput, after: PlanInput, options: PlanOptions =
 
 /** Throws a RequestError for an acceptance that matches nothing, and for an invalid cluster. */
 export function planOfUnits(
-  units: readonly PlanUnit[],
+  given: readonly PlanUnit[],
   options: RepositoryPlanOptions = {},
   explorer = EXPLORER,
 ): Plan {
+  const units = withMovedObjects(given);
   const { kubernetes, profile, diagnostics } = whereOf(options);
-  const { files = [], notChecked = [], isFollowed } = options.account ?? {};
+  const { files = [], notChecked = [], hasUnopened = false, isFollowed } = options.account ?? {};
   const explorations = explorationsBy(explorer, () => undefined);
   const { untouched = () => [] } = options;
   const otherUnitsOf = otherUnitsIn(units, untouched);
@@ -88,7 +92,8 @@ export function planOfUnits(
 
   const unchecked = objects.filter((row) => row.unchecked).length;
   const inputDiagnostics = unitPlans.flatMap((unit) => unit.diagnostics);
-  const isWhole = unitPlans.every((unit) => unit.isWhole);
+  const isOpened = !hasUnopened && !objects.some((row) => row.unchecked && row.internal?.appliesOthers);
+  const isWhole = isOpened && unitPlans.every((unit) => unit.isWhole);
   const report: Plan = {
     formatVersion: '1.0',
     tool: { name: 'cdk8s-stateful', version: TOOL_VERSION },
@@ -103,8 +108,8 @@ export function planOfUnits(
     diagnostics: [...diagnostics, ...inputDiagnostics, ...unused],
     exitCode: exitCodeOf(sets, objects, inputDiagnostics, isWhole),
   };
-  const given = units.flatMap(({ before, after }) => [before, after]).flatMap(({ manifests }) => allObjects(manifests));
-  return maskRecord(report, maskerFor(given));
+  const read = given.flatMap(({ before, after }) => [before, after]).flatMap(({ manifests }) => allObjects(manifests));
+  return maskRecord(report, maskerFor(read));
 }
 
 const asChecked = ({ unchecked: _unchecked, hasSchema: _hasSchema, ...row }: ObjectPlan): ObjectPlan => row;

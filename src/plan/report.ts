@@ -127,6 +127,8 @@ export const PLAN_RULES = [
   'spread',
   'first-pods',
   'renamed',
+  'moved',
+  'other-database',
   'removed',
   'way',
   'rollout',
@@ -248,6 +250,8 @@ export interface SetPlan {
     readonly isInOwnWords?: true;
     /** The library wrote the pods, and its tests start them. Texts raise no doubt about that start. */
     readonly isTested?: true;
+    /** The object declares a unit, as a HelmRelease does. */
+    readonly appliesOthers?: true;
     /** Another namespace has an object of this kind and name. */
     readonly needsNamespace?: true;
     /** Another unit has an object of this kind, namespace and name. */

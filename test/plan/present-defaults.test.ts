@@ -9,7 +9,7 @@ test.each([
   [3, 1],
 ])('from %i to %i servers is one merge that restarts none', (from, to) => {
   const { exitCode, lines } = planned(program({ replicas: from }), program({ replicas: to }));
-  expect(exitCode).toBe(0);
+  expect(exitCode).toBe(to < from ? 1 : 0);
   expect(lines.filter((line) => /^(rollout|failover|rejected) /.test(line))).toEqual([]);
 });
 

@@ -6,6 +6,7 @@ import { setProbeTimeouts } from './probe-timeouts';
 import {
   CONSTRUCT_ANNOTATION,
   DEFAULTS_ANNOTATION,
+  DISPOSABLE_ANNOTATION,
   ENGINE_ANNOTATION,
   QUORUM_ANNOTATION,
   PRESENT_DEFAULTS,
@@ -72,6 +73,8 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
   workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, PRESENT_DEFAULTS);
   workload.metadata.addAnnotation(CONSTRUCT_ANNOTATION, scope.node.path);
   if (isBuiltIn(engine) && props.image === undefined) markStart(workload, props);
+  if (props.mayStartEmpty && props.backups === undefined)
+    workload.metadata.addAnnotation(DISPOSABLE_ANNOTATION, 'true');
   if (engine.needsMajority) workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
   return workload;
 }

@@ -181,6 +181,8 @@ export interface StatefulDatabaseProps {
    * `<name>-record-*` notes in a ConfigMap that the database exists, and empty servers accept no connections until it
    * is restored. Even with `true`, PostgreSQL with failover waits until you delete Patroni's ConfigMaps.
    *
+   * With `true` and no `backups`, the database is disposable: `plan` lets a change remove it.
+   *
    * @default - false, except with `Claim.none()` or an engine of your own.
    * Without `backups`, it is also true if the retention policy deletes PVCs, and for a Valkey with an `allkeys-*`
    * eviction policy or without persistence

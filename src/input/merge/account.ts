@@ -7,6 +7,7 @@ import { fileNotChecked, unreadFile } from './unread-files';
 import { relativePath, type Versions } from './versions';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
+import { allObjects } from '../../manifest/objects';
 import type { FileCoverage } from '../../plan';
 import type { NotChecked } from '../../plan/report';
 import { joined } from '../units/paths';
@@ -34,9 +35,8 @@ export function fileCoverage(
   isIgnored: (path: string) => boolean,
 ): { readonly account: FileCoverage; readonly diagnostics: Diagnostic[] } {
   const judged = compared.filter(isJudged);
-  const leftOut = withoutFailedGuesses(compared, judged).flatMap(({ pair, leftOut: all }) =>
-    all.map((finding) => ({ finding, pair })),
-  );
+  const shown = withoutFailedGuesses(compared, judged);
+  const leftOut = shown.flatMap(({ pair, leftOut: all }) => all.map((finding) => ({ finding, pair })));
   const read = new Set(pairs.flatMap(filesRead));
   const sources = changedAppSources(versions, read, isIgnored);
   for (const file of sources.flatMap(({ files }) => files)) read.add(file);
@@ -68,6 +68,7 @@ export function fileCoverage(
     account: {
       files: versions.changed.map((path) => ({ path, status: statusOf(path) })),
       notChecked: [...entries.values()].map(([first]) => first),
+      hasUnopened: shown.some(isUnopened),
       isFollowed: ({ kind, name }) => followed.has(`${kind} ${name}`),
     },
     diagnostics: [
@@ -76,6 +77,16 @@ export function fileCoverage(
       ...leftOut.flatMap(({ finding }) => (finding.rule === NOT_RENDERED ? inPlan(finding) : [])),
     ],
   };
+}
+
+/** Whether the change reaches a unit, a chart or a remote base whose objects were not read. */
+function isUnopened(compared: Compared): boolean {
+  if (!isJudged(compared)) return compared.leftOut.length > 0;
+  if (!compared.lacksParts) return false;
+  // A file with whole objects is no input of the part that is missing. Values, patches and the kustomization are.
+  const versions = [compared.before, compared.after].filter((version) => version !== undefined);
+  const files = versions.flatMap(({ manifests }) => allObjects(manifests)).map((object) => object.at().file);
+  return !compared.pair.files.every((changed) => files.some((file) => file.endsWith(changed)));
 }
 
 const terraformEntry = (file: string): NotChecked =>

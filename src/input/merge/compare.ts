@@ -10,6 +10,7 @@ import type { Diagnostic } from '../../manifest/diagnostic';
 import { readManifests } from '../../manifest/read';
 import type { UnitVersion } from '../../plan/units/unit';
 import { asNote, notEvaluated } from '../units/left-out';
+import type { Gap } from '../units/repository-files';
 import type { Refusal, Regenerated } from '../units/unit';
 
 export interface Compared {
@@ -21,6 +22,8 @@ export interface Compared {
   readonly leftOut: readonly Diagnostic[];
   /** Present if objects that the new version lacks may be in a part that was not read. */
   readonly hidesRemovals?: true;
+  /** Present if a chart or a remote base of the unit was not read. */
+  readonly lacksParts?: true;
   /** Equal for units that several clusters have in the same form. */
   readonly content?: string;
 }
@@ -58,6 +61,7 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
     pair,
     before: uneven?.before ?? before?.input,
     ...(uneven?.hidesRemovals && { hidesRemovals: true }),
+    ...([before, after].some((version) => version?.gaps.some(isFromElsewhere)) && { lacksParts: true }),
     after: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
     leftOut,
     ...(groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
@@ -65,6 +69,8 @@ export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
     }),
   };
 }
+
+const isFromElsewhere = ({ cause }: Gap): boolean => ['chart', 'dependency', 'remote'].includes(cause);
 
 /** Whether the new version has an error that the old one has not. */
 function breaksRendering(group: Group, before: GroupResult | undefined, { refusal }: GroupResult): boolean {

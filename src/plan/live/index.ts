@@ -5,10 +5,11 @@
 import type { WrittenObject } from '../../manifest/objects';
 import { isOwn } from '../../manifest/registered';
 import { SECRET_MAKERS, secretsMadeBy } from '../../prove/rules/made-secrets';
-import { type Applied, hasNamespace, inEffect, latestOf } from '../apply/applied';
+import { type Applied, hasNamespace, identityOf, inEffect, latestOf } from '../apply/applied';
 import type { Pruned } from '../storage/pruning';
 import type { Sync } from '../tools';
-import { mayShareCluster, onlyVersion, type Untouched } from '../units/other-units';
+import { mayShareCluster } from '../units/moves';
+import { onlyVersion, type Untouched } from '../units/other-units';
 import type { PlanUnit } from '../units/unit';
 
 /** The objects at one moment, as one unit sees them. The namespace is ignored for kinds without one. */
@@ -57,6 +58,9 @@ function manifestAfter({ applied, pruned, sync }: Entry): WrittenObject | undefi
   return isMoved || pruned.isPruned(applied) ? undefined : applied.before;
 }
 
+const isReceived = ({ applied, unit }: Entry): boolean =>
+  applied.before === undefined || (unit.received?.includes(identityOf(applied.before)) ?? false);
+
 const isDeleted = ({ applied, sync }: Entry): boolean =>
   sync.fateOf(applied)?.isDeleted === true || sync.recreationOf(applied) !== undefined;
 
@@ -102,7 +106,7 @@ export function buildLiveCluster(units: readonly SyncedUnit[], untouched: Untouc
         find(kind, namespace, name) {
           const own = entriesNamed(kind, namespace, name).find((entry) => entry.unit === unit);
           if (own === undefined) return onlyVersion(named(kind, namespace, name));
-          const receivers = entriesNamed(kind, namespace, name).filter(({ applied }) => applied.before === undefined);
+          const receivers = entriesNamed(kind, namespace, name).filter(isReceived);
           return manifestOf(own) ?? objectsOf(receivers).at(0);
         },
         sourcesOf(kind, namespace, name) {

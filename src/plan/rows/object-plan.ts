@@ -10,6 +10,7 @@ import type { ObjectChange } from '../changes/object-change';
 import { runsDatabase } from '../changes/server-change';
 import type { Consequence, ObjectPlan } from '../report';
 import { objectConsequences } from '../rules';
+import { appliesOthers } from '../rules/lifecycle/contents';
 import { fieldsInWords } from '../rules/operators/changed';
 import { restartsOf } from '../rules/pods/workload-rollout';
 
@@ -34,6 +35,7 @@ export function planObject(change: ObjectChange, clash: Consequence | undefined)
   if (!isChecked(change)) {
     row.unchecked = true;
     if (hasSchema) row.hasSchema = true;
+    if (appliesOthers(latestOf(applied))) row.internal = { ...row.internal, appliesOthers: true };
   }
   return { ...row, ...unknownForData(applied, consequences), ...startOfPods(change, consequences) };
 }

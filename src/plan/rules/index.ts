@@ -43,7 +43,13 @@ import { secondWriter } from './database/second-writer';
 import { continuousBackups } from './database/continuous-backups';
 import { dumps, initialData } from './database/dumps';
 import { losses } from './database/losses';
-import { lostProtection, removedDatabase, withoutBackups } from './database/protection';
+import { otherDatabase } from './database/other-database';
+import { lostProtection, lostWatch, withoutBackups } from './database/protection';
+import { becomesDisposable } from './lifecycle/disposable';
+import { isHandedOver, movedSet } from './lifecycle/moved';
+import { removedDatabase } from './lifecycle/removed-database';
+import { stoppedBackups } from './lifecycle/stopped-backups';
+import { automaticRollback } from './programs/rollback';
 import { lostItems } from './pods/lost-items';
 import { members } from './servers/members';
 import { likelyMembers } from './servers/unknown-members';
@@ -116,8 +122,12 @@ const RULES: readonly Rule[] = [
   erasedData,
   secondWriter,
   takenClaim,
+  otherDatabase,
+  movedSet,
   lostProtection,
-  removedDatabase,
+  becomesDisposable,
+  objectRule(stoppedBackups),
+  lostWatch,
   statedGuarantees,
   changedGuards,
   objectRule(changedPolicy),
@@ -230,10 +240,12 @@ const applyRules = (rules: readonly Rule[], change: Change): Consequence[] =>
 
 /** These come last, and add what no rule above has said more exactly. */
 const GENERAL_RULES = [
+  removedDatabase,
   leftClaims,
   unusedClaims,
   otherUser,
   otherVersion,
+  automaticRollback,
   storageSettings,
   newFindings,
   newRestrictions,
@@ -255,6 +267,9 @@ const markAfterSteps = (consequence: Consequence): Consequence => ({ ...conseque
 
 /** The worst first. A refusal comes before those that follow the steps that replace it. */
 export function objectConsequences(change: ObjectChange): Consequence[] {
+  // The row of the StatefulSet speaks for the objects that move with it. Only a PVC can lose something itself.
+  if (isHandedOver(change.applied, change.surroundings) && change.applied.before!.kind !== 'PersistentVolumeClaim')
+    return [];
   if (change.applied.outcome === 'refused' && !isForced(change)) {
     const later = withGeneralRules(RULES.slice(REQUEST_RULES.length), change).sort(byHeadline);
     return withPreparations([...applyRules(REQUEST_RULES, change), ...later.map(markAfterSteps)]);

@@ -41,8 +41,8 @@ export interface Sync {
 
 export interface Repository {
   readonly latest: Latest;
-  /** Whether another unit gets the object by this change. */
-  readonly isElsewhere: (object: WrittenObject) => boolean;
+  /** The other unit that gets the object by this change. */
+  readonly receiverOf: (object: WrittenObject) => object | undefined;
 }
 
 const isChanged = ({ outcome }: Applied): boolean => outcome === 'configured' || outcome === 'refused';
@@ -131,12 +131,12 @@ function fateOfLeft(
   object: WrittenObject,
   applier: Applier | undefined,
   removal: Removal | undefined,
-  { isElsewhere }: Repository,
+  { receiverOf }: Repository,
 ): Fate {
   const fate = fateOf(object.raw, applier, removal);
   // Argo CD and Flux do not prune an object that another unit has applied first. Helm deletes it all the same.
   const isCertain = fate.isDeleted && (removal !== undefined || applier?.release !== undefined);
-  if (isCertain || !isElsewhere(object)) return fate;
+  if (isCertain || receiverOf(object) === undefined) return fate;
   const unless = 'if one tool prunes here before the other one applies there, it is deleted';
   return { isDeleted: false, isMoved: true, because: 'another unit has it now', ...(fate.isDeleted && { unless }) };
 }

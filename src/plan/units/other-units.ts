@@ -5,6 +5,7 @@ import { identify } from '../../manifest/metadata';
 import { identityOf } from '../apply/applied';
 import type { FindClass } from '../apply/bound-claims';
 import { latestIn, type Repository } from '../tools';
+import { addedObjects, mayShareCluster } from './moves';
 import type { PlanUnit } from './unit';
 import { groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
@@ -19,6 +20,7 @@ import { STORE_PREFIX } from '../../subject/dumps';
 export type Untouched = (kind: string, word?: string, inAllClusters?: boolean) => readonly WrittenObject[];
 
 export interface OtherUnits extends Repository {
+  readonly receiverOf: (object: WrittenObject) => PlanUnit | undefined;
   /** Their objects of one kind before the change, and after it. */
   readonly before: (kind: string) => readonly WrittenObject[];
   readonly after: (kind: string) => readonly WrittenObject[];
@@ -28,17 +30,6 @@ export interface OtherUnits extends Repository {
   readonly hasUnit: (applier: WrittenObject) => boolean;
   /** Their uploads of backups, also from other clusters: these can share an object store. */
   readonly uploads: (version: 'before' | 'after') => readonly Upload[];
-}
-
-export const mayShareCluster = (one: PlanUnit, other: PlanUnit): boolean =>
-  one !== other && (one.cluster === undefined || other.cluster === undefined || one.cluster === other.cluster);
-
-/** The identities of the objects that only the new version of a unit has. */
-function addedObjects({ before, after }: PlanUnit): string[] {
-  const existing = new Set(allObjects(before.manifests).map(identityOf));
-  return allObjects(after.manifests)
-    .map(identityOf)
-    .filter((identity) => !existing.has(identity));
 }
 
 function indexByKind(units: readonly PlanUnit[], version: 'before' | 'after') {
@@ -86,10 +77,10 @@ export function otherUnitsIn(units: readonly PlanUnit[], untouched: Untouched): 
 
   return (unit) => ({
     latest,
-    isElsewhere(object) {
-      const receivers = unitsByAddedObject().get(identityOf(object)) ?? [];
-      return receivers.some((receiver) => mayShareCluster(receiver, unit));
-    },
+    receiverOf: (object) =>
+      unitsByAddedObject()
+        .get(identityOf(object))
+        ?.find((receiver) => mayShareCluster(receiver, unit)),
     before: (kind) => objectsBeside(unit, 'before', kind),
     after: (kind) => objectsBeside(unit, 'after', kind),
     findClass(name) {

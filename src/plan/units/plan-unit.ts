@@ -27,6 +27,7 @@ import { type SetChange, setChangeOf } from '../changes/set-change';
 import { tooManyReplicas } from '../controller/too-many-replicas';
 import { stepsForObject } from '../recipes/object';
 import type { Plan } from '../report';
+import { withClosedStages } from '../rows/closed-stages';
 import { planObject } from '../rows/object-plan';
 import { planSet } from '../rows/set-plan';
 import { storageOf } from '../storage';
@@ -120,7 +121,7 @@ export function planUnit(appliedUnit: AppliedUnit, live: LiveCluster): UnitPlan 
     objects: objects.map((change) => withUnitName(planObject(change, nameClash(change.applied, unit)), unit)),
   };
   return {
-    ...withParts(rows, sets, objects),
+    ...withClosedStages(withParts(rows, sets, objects), { sets, objects }, surroundings),
     diagnostics: [...diagnostics, ...oversized],
     isWhole: oversized.length === 0 && sets.every((change) => change.kind === 'absent' || change.run !== undefined),
   };

@@ -41,6 +41,8 @@ export interface PlanUnit {
   readonly cluster?: string;
   readonly before: UnitVersion;
   readonly after: UnitVersion;
+  /** The identities of the objects in `before` that another unit has applied so far (moves.ts). */
+  readonly received?: readonly string[];
 }
 
 export const withUnitName = <Row extends SetPlan | ObjectPlan>(row: Row, { name }: PlanUnit): Row =>

@@ -5,16 +5,11 @@ import { listed, notCheckedLines } from './not-checked';
 import { momentsOf } from './rows';
 import { thousands } from '../../base/format';
 import { EXIT } from '../../manifest/exit-code';
-import type { Headline, ObjectPlan, Plan, SetPlan } from '../../plan/report';
+import type { Affected, Consequence, Headline, ObjectPlan, Plan, SetPlan } from '../../plan/report';
 import { affectedBy, failsRun, isSerious, qualifiedName } from '../../plan/report';
 import { counted, presentWidth, wrap } from '../format/layout';
 import type { Palette } from '../format/palette';
 import { exitColour } from '../format/text-options';
-
-const MEANING: { readonly [exitCode: number]: string } = {
-  [EXIT.unreadable]: 'there is input that cannot be read',
-  [EXIT.inconclusive]: 'inconclusive: a unit cannot be fetched or rendered, or a StatefulSet is too large',
-};
 
 /** The last line has the exit code. */
 export function planSummary(plan: Plan, palette: Palette): string[] {
@@ -47,8 +42,19 @@ type AsCode = (text: string) => string;
 export const exitLine = (plan: Plan, asCode: AsCode = (text) => text): string =>
   `Exit ${plan.exitCode}: ${meaningOf(plan, asCode)}.`;
 
-const meaningOf = (plan: Plan, asCode: AsCode): string =>
-  plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan, asCode));
+function meaningOf(plan: Plan, asCode: AsCode): string {
+  if (plan.exitCode === EXIT.passed) return passedText(plan);
+  if (plan.exitCode === EXIT.unreadable) return 'there is input that cannot be read';
+  return plan.exitCode === EXIT.inconclusive ? undecidedText(plan, asCode) : nextStep(plan, asCode);
+}
+
+function undecidedText({ notChecked = [], files, objects }: Plan, asCode: AsCode): string {
+  if (notChecked.some(({ needsFetch }) => needsFetch))
+    return `inconclusive: add ${asCode('--fetch')} to open what has changed`;
+  if (files === undefined && objects.some(({ unchecked, internal }) => unchecked && internal?.appliesOthers))
+    return `inconclusive: to open what these objects apply, compare two directories with ${asCode('--fetch')}`;
+  return 'inconclusive: a unit cannot be fetched or rendered, or a StatefulSet is too large';
+}
 
 function passedText(plan: Plan): string {
   const { files = [], notChecked = [] } = plan;
@@ -122,25 +128,35 @@ function countsText(plan: Plan): string {
   ].join(', ')}.`;
 }
 
-const KEPT = 'every pod keeps its name and volumes.';
+/** These pods get other volumes, or the set or its data are deleted, which the proof is not about. */
+const BEYOND_PROOF: readonly Consequence['rule'][] = ['data-loss', 'moved', 'new-volume', 'recreated', 'removed'];
+
+const isProved = ({ verdicts, consequences, claims, afterSteps }: SetPlan): boolean =>
+  verdicts.length > 0 &&
+  verdicts.every(({ verdict }) => verdict === 'PROVED') &&
+  claims.deleted.length + (afterSteps?.claims.deleted.length ?? 0) === 0 &&
+  consequences.every(({ rule }) => !BEYOND_PROOF.includes(rule));
 
 /** For a refused set, the proof is about the steps that replace the change. */
-function checkedText({ sets }: Plan): string[] {
-  const isProved = ({ verdicts, consequences }: SetPlan): boolean =>
-    verdicts.length > 0 &&
-    verdicts.every(({ verdict }) => verdict === 'PROVED') &&
-    // These pods get other volumes, or the set is deleted, which the proof is not about.
-    consequences.every(({ rule }) => !['new-volume', 'recreated', 'removed'].includes(rule));
-  const proved = sets.filter(isProved);
-  const lines: string[] = [];
-  if (proved.some(({ outcome }) => outcome !== 'refused')) {
-    lines.push(`Checked, also during another rollout and when you revert: ${KEPT}`);
-  }
-  if (proved.some(({ outcome }) => outcome === 'refused')) {
-    lines.push(`Checked for the steps after "instead": ${KEPT}`);
-  }
-  return lines;
+function checkedText(plan: Plan): string[] {
+  const proved = Map.groupBy(plan.sets.filter(isProved), ({ outcome }) => outcome === 'refused');
+  // A reader takes a sentence without names for one about these rows too.
+  const rows = affectedBy(plan).filter(
+    ({ kind, consequences }) =>
+      kind === undefined || consequences.some((each) => isSerious(each) || BEYOND_PROOF.includes(each.rule)),
+  );
+  return [false, true].flatMap((isRefused) => {
+    const sets = proved.get(isRefused);
+    if (sets === undefined) return [];
+    const covered = new Set<Affected>(sets);
+    const names = rows.every((row) => covered.has(row)) ? '' : ` of ${listed(unique(sets.map(placedName)))}`;
+    const when = isRefused ? ' for the steps after "instead"' : ', also during another rollout and when you revert';
+    return `Checked${when}: every pod${names} keeps its name and volumes.`;
+  });
 }
+
+const placedName = (set: SetPlan): string =>
+  set.internal?.needsUnit ? `${qualifiedName(set)} (${set.unit})` : qualifiedName(set);
 
 const withUnknownData = ({ sets, objects }: Plan): (SetPlan | ObjectPlan)[] =>
   [...sets, ...objects].filter(({ unknownForData }) => unknownForData !== undefined);

@@ -1,46 +1,113 @@
-/** A `StatefulDatabase` loses its backups, TLS, failover or a standby, or is removed. That may be meant, so it warns. */
+/** A `StatefulDatabase` loses its backups, TLS, failover, a server or its alerts. */
 import { writtenHelpers } from './dumps';
 import { inProse, plural } from '../../../base/format';
+import { FOUNDED_VARIABLE } from '../../../manifest/annotations';
+import { allContainers } from '../../../manifest/workloads';
+import { replicationOf } from '../../../prove/facts/replication';
 import { hasAutomaticFailover } from '../../../prove/losses';
-import { readBackups } from '../../../prove/losses/backups';
+import { type Backups, readBackups } from '../../../prove/losses/backups';
 import { readForm } from '../../../prove/losses/forms';
+import type { Subject } from '../../../subject';
 import { databaseOf, hasCertificate, isDatabase } from '../../../subject/database';
+import { isPartOf } from '../../../subject/database/parts';
+import { readBucketDumps } from '../../../subject/dumps';
 import { helperPods, serverPods } from '../../../subject/pod-groups';
+import { latestOf } from '../../apply/applied';
+import { CUSTOM, resultsOfKinds } from '../../apply/neighbours';
 import type { Edit } from '../../changes/own-database';
-import type { Consequence, Detail } from '../../report';
-import { detail, unlessDeleted, warning } from '../details';
+import type { Consequence } from '../../report';
+import { detail, warning } from '../details';
+import { unlessDisposable } from '../lifecycle/disposable';
 import { ruleFor } from '../rule';
 
 /** A protection, such as `TLS`, and the state without it. */
 type Lost = readonly [name: string, effect: string];
 
-const warn = (summary: string, details: readonly Detail[]): Consequence => ({
-  ...warning('protection', details),
-  internal: { summary },
+const describe = (lost: readonly Lost[]): Pick<Consequence, 'details' | 'internal'> => ({
+  details: lost.map(([name, effect]) => detail('loses', `${name}: ${effect}`)),
+  internal: { summary: `loses ${inProse(lost.map(([name]) => name))}` },
 });
 
-export const lostProtection = ruleFor(['updated', 'unchanged'], (change) => {
+const findLost = (change: Edit, finders: readonly ((change: Edit) => Lost | undefined)[]): Lost[] =>
+  finders.map((find) => find(change)).filter((each) => each !== undefined);
+
+export const lostProtection = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
   const { before, after } = change;
-  if (!isDatabase(before) || !isDatabase(after) || before.replicas === 0) return undefined;
-  if (after.replicas === 0)
-    return warn('stops', [detail('loses', 'all servers: clients get no answer, and backups pause')]);
-  const lost = [lostBackups, lostTls, lostFailover, lostServers]
-    .map((find) => find(change))
-    .filter((each) => each !== undefined);
-  if (lost.length === 0) return undefined;
-  const details = lost.map(([name, effect]) => detail('loses', `${name}: ${effect}`));
-  return warn(`loses ${inProse(lost.map(([name]) => name))}`, details);
+  if (before.replicas === 0) return undefined;
+  if (!isDatabase(before) || !isDatabase(after)) return lostCopies(change);
+  if (after.replicas === 0) {
+    const details = [detail('loses', 'all servers: clients get no answer, and backups pause')];
+    return { ...unlessDisposable('protection', details, change), internal: { summary: 'stops' } };
+  }
+  const lost = findLost(change, [lostBackups, lostEncryption, lostTls, lostFailover, lostServers, lostMarker]);
+  return lost.length === 0 ? undefined : { ...unlessDisposable('protection', [], change), ...describe(lost) };
 });
+
+/** The data stay as safe, but nobody learns when they no longer are. */
+export const lostWatch = ruleFor(['updated', 'unchanged'], (change) => {
+  const lost = isDatabase(change.before) ? findLost(change, [lostVerification, lostAlerts]) : [];
+  return lost.length === 0 ? undefined : { ...warning('protection', []), ...describe(lost) };
+});
+
+/** The servers of others count as copies only if their settings or their author say that they replicate. */
+function lostCopies(change: Edit): Consequence | undefined {
+  const { before, after, surroundings } = change;
+  const replication = after.replicas < before.replicas ? replicationOf(before, surroundings.before) : undefined;
+  if (replication === undefined || before.replicas === 1 || after.replicas !== 1) return undefined;
+  return { ...unlessDisposable('protection', [], change), ...describe([lostServers(change)!]) };
+}
+
+const backupsOf = (change: Edit): readonly [before?: Backups, after?: Backups] => [
+  readBackups(serverPods(change.before), helperPods(change.before, change.surroundings.before)),
+  readBackups(serverPods(change.after), writtenHelpers(change)),
+];
 
 function lostBackups(change: Edit): Lost | undefined {
-  const before = readBackups(serverPods(change.before), helperPods(change.before, change.surroundings.before));
-  const after = readBackups(serverPods(change.after), writtenHelpers(change));
+  const [before, after] = backupsOf(change);
   if (before === undefined) return undefined;
   if (after === undefined)
     return ['its backups', 'no later write can be restored. Earlier backups stay, and no longer expire'];
   if (before.isUploaded && !after.isUploaded) return ['its backups in a bucket', 'new ones are lost with the cluster'];
   return before.archive && !after.archive ? ['its WAL archive', 'a restore ends at the last dump'] : undefined;
 }
+
+function lostEncryption(change: Edit): Lost | undefined {
+  const before =
+    databaseOf(change.before)?.continuousBackups ??
+    readBucketDumps(helperPods(change.before, change.surroundings.before));
+  const after = databaseOf(change.after)?.continuousBackups ?? readBucketDumps(writtenHelpers(change));
+  return before?.encryption !== undefined && after !== undefined && after.encryption === undefined
+    ? ['the encryption of its backups', 'whoever can read the bucket can read the new ones']
+    : undefined;
+}
+
+function lostVerification(change: Edit): Lost | undefined {
+  const [before, after] = backupsOf(change);
+  return before?.isVerified && after?.isVerified === false
+    ? ['the test of its backups', 'a backup that cannot be restored goes unnoticed']
+    : undefined;
+}
+
+function lostAlerts({ before, namespace, surroundings: { results } }: Edit): Lost | undefined {
+  const parts = resultsOfKinds(results, namespace, [CUSTOM]).filter((each) =>
+    isPartOf(before.manifest, latestOf(each)),
+  );
+  const isLost = (kind: string): boolean => {
+    const all = parts.filter((each) => latestOf(each).kind === kind);
+    return all.length > 0 && all.every(({ outcome }) => outcome === 'left');
+  };
+  return ['PrometheusRule', 'ServiceMonitor'].some(isLost)
+    ? ['its alerts', 'nobody is told of a full volume, a lost server or a failed backup']
+    : undefined;
+}
+
+const hasMarker = (set: Subject): boolean =>
+  allContainers(serverPods(set).spec).some(({ env = [] }) => env.some(({ name }) => name === FOUNDED_VARIABLE));
+
+const lostMarker = ({ before, after }: Edit): Lost | undefined =>
+  hasMarker(before) && !hasMarker(after)
+    ? ['its bootstrap marker', 'after the loss of all volumes, the servers start empty, and take writes']
+    : undefined;
 
 const lostTls = ({ before, after }: Edit): Lost | undefined =>
   hasCertificate(before) && !hasCertificate(after)
@@ -60,18 +127,6 @@ function lostServers({ before, after }: Edit): Lost | undefined {
     after.replicas === 1 ? 'one server remains, so each restart is an outage' : `${after.replicas} servers remain`,
   ];
 }
-
-export const removedDatabase = ruleFor(['removed'], ({ before, applied, surroundings }) => {
-  const fate = surroundings.pruned.deletionOf(applied) ?? surroundings.sync.fateOf(applied)!;
-  if (!isDatabase(before) || !fate.isDeleted) return undefined;
-  return warn('is removed', [
-    detail('loses', 'the whole database: once its objects are deleted, clients get no answer, and backups end'),
-    unlessDeleted(
-      detail('stays', 'earlier backups, and the Secrets and ConfigMaps that its pods wrote'),
-      'earlier backups outside of the Namespace',
-    ),
-  ]);
-});
 
 export const withoutBackups = ruleFor(['created'], (change): Consequence | undefined => {
   const { after, surroundings } = change;

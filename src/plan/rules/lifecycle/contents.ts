@@ -1,13 +1,13 @@
 /**
  * Objects whose deletion takes other objects along, also objects of other units: Namespaces, definitions and appliers.
  */
+import { isDisposable, WITH_DATA } from '../../changes/disposable';
 import type { ObjectChange } from '../../changes/object-change';
 import { typed } from '../../../manifest/api/typed';
 import { classNameOf } from '../../../manifest/claims';
 import { objectName } from '../../../manifest/metadata';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { apiGroup, isKind, isOwn } from '../../../manifest/registered';
-import { RESOURCES } from '../../../operators';
 import { identityOf } from '../../apply/applied';
 import { definitionSpec } from '../../apply/custom';
 import { againstRecreation, deletionDetails, keptObject, recreationText, waysToKeep } from './deletion';
@@ -17,9 +17,6 @@ import { detail, detailIf, listed } from '../details';
 import { classRetains, isDeletedWithClaim, type StorageObjects } from '../../storage/volumes';
 
 export const isDefinition = (object: WrittenObject): boolean => isKind(object, 'CustomResourceDefinition');
-
-/** Kinds that have data, or whose pods have. */
-const WITH_DATA = ['PersistentVolumeClaim', 'StatefulSet', ...new Set(RESOURCES.map(({ kind }) => kind))];
 
 /** The objects of the repository that go with it. The objects of a pruned Namespace's own unit have their own rows. */
 function contentsOf({ applied, storage, surroundings: { sync, otherUnits } }: ObjectChange): WrittenObject[] {
@@ -115,7 +112,8 @@ export function removedWithContents(change: ObjectChange): Consequence | undefin
     persistentVolumes: [...storage.before.persistentVolumes, ...otherUnits.before('PersistentVolume')],
     storageClasses: [...storage.before.storageClasses, ...otherUnits.before('StorageClass')],
   };
-  const losses = [...new Set(contents.flatMap((object) => lossOf(object, volumes) ?? []))];
+  const needed = contents.filter((object) => !isDisposable(object, change.surroundings));
+  const losses = [...new Set(needed.flatMap((object) => lossOf(object, volumes) ?? []))];
   if (losses.length > 0) {
     const details = [...deletion.effect, ...lossDetails(losses), ...deletion.advice];
     return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details };
@@ -147,6 +145,12 @@ const APPLIERS: { readonly [type: string]: string } = {
   'argoproj.io Application': 'Argo CD deletes its objects if it has the resources finalizer, PVCs too',
   'argoproj.io ApplicationSet': 'Argo CD deletes its Applications, and by default their objects, PVCs too',
 };
+
+/** The controller of k3s installs a HelmChart, and `plan` opens none. */
+export const appliesOthers = (object: WrittenObject): boolean =>
+  [...Object.keys(APPLIERS), 'helm.cattle.io HelmChart', 'helm.cattle.io HelmChartConfig'].includes(
+    `${apiGroup(object)} ${object.kind}`,
+  );
 
 /** An applier that moves to another parent, or whose objects are not in the plan, as if its chart was not fetched. */
 export function removedApplier(change: ObjectChange): Consequence | undefined {

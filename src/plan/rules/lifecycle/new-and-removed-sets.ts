@@ -1,5 +1,6 @@
 /** Sets that only one side has: new ones, removed ones, and those that were renamed. */
 import { deletionDetails, keptObject, waysToKeepNamespace } from './deletion';
+import { isHandedOver } from './moved';
 import type { JsonObject } from '../../../manifest/json';
 import { ruleFor, ruleForRun } from '../rule';
 import { classNameOf } from '../../../manifest/claims';
@@ -9,11 +10,11 @@ import { perObject } from '../../../manifest/per-object';
 import { claimTemplates, podSpec } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
 import { type Applied, isSet, latestOf } from '../../apply/applied';
+import { isDisposable } from '../../changes/disposable';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Consequence, Detail } from '../../report';
 import { claimsStay, detail, detailIf, listed, listPods, ordinalClaims, podNames } from '../details';
 import { ordinalsOf } from '../../controller/run';
-import type { CreatedSet } from '../../changes/set-change';
 import { classRetains } from '../../storage/volumes';
 
 export const createdSet = ruleForRun(['created'], ({ name, after, run, noNode, surroundings }) => {
@@ -44,7 +45,8 @@ const createdAndRemoved = perObject((results: readonly Applied[]) =>
  * The set that was probably renamed to this one. It has the same name in another namespace, or the same claim
  * templates. No other removed or created set may be as similar.
  */
-function formerOf({ applied, name, surroundings }: CreatedSet): Applied | undefined {
+function formerOf(applied: Applied, surroundings: Surroundings): Applied | undefined {
+  const { name } = latestOf(applied);
   const alike = createdAndRemoved(surroundings.results).get(imagesOf(applied.storedAfter)) ?? [];
   const templates = claimTemplatesOf(applied.storedAfter);
   const namesakes = alike.filter((set) => latestOf(set).name === name);
@@ -54,9 +56,15 @@ function formerOf({ applied, name, surroundings }: CreatedSet): Applied | undefi
   return pairs.flat().find(({ outcome }) => outcome === 'left');
 }
 
+/** Whether a new set has the row `renamed` for this removed one. */
+export const isRenamed = (removed: Applied, surroundings: Surroundings): boolean =>
+  (createdAndRemoved(surroundings.results).get(imagesOf(removed.storedAfter)) ?? []).some(
+    (set) => set.outcome === 'created' && formerOf(set, surroundings) === removed,
+  );
+
 export const renamedSet = ruleFor(['created'], (change) => {
   const { after, name } = change;
-  const left = formerOf(change);
+  const left = formerOf(change.applied, change.surroundings);
   if (left?.before === undefined) return undefined;
   const former = left.before;
   const hasData = after.claims.length > 0;
@@ -68,7 +76,7 @@ export const renamedSet = ruleFor(['created'], (change) => {
   return {
     rule: 'renamed',
     headline: 'RENAMED',
-    fails: hasData,
+    fails: hasData && !isDisposable(former, change.surroundings),
     details: [
       detail('effect', hasData ? `${effect}; the new one starts with empty volumes` : effect),
       ...detailIf(hasData, 'instead', 'keep name and namespace, or copy the data before the new StatefulSet is used'),
@@ -88,6 +96,7 @@ function withItsPods(set: Subject): string {
 
 export const removedSet = ruleFor(['removed'], (change) => {
   const { before, manifest, applied, surroundings } = change;
+  if (isHandedOver(applied, surroundings)) return undefined;
   const { whenDeletedDelete } = before.problem;
   const fate = surroundings.pruned.deletionOf(applied) ?? surroundings.sync.fateOf(applied)!;
   if (!fate.isDeleted) return keptObject(fate, { effect: 'it runs on', hasData: whenDeletedDelete });

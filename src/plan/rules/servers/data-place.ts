@@ -2,18 +2,17 @@
 import { claimsBehind, newVolume } from '../claims/new-volume';
 import { type Change, type Rule, serverRule } from '../rule';
 import { engineOf } from '../../../images';
-import type { DataFolder } from '../../../images/engine';
 import { upgradeProblem } from '../../../images/upgrades';
-import type { Container } from '../../../manifest/api/types';
-import type { Manifests } from '../../../manifest/objects';
 import { type Store, storesOf } from '../../../prove/rules/data-fate';
-import { foldersOf, isLasting, mountOf, whyLost } from '../../../prove/rules/data-mounts';
+import { isLasting } from '../../../prove/rules/data-mounts';
+import { podOf } from '../../../prove/rules/pods';
 import type { Pods } from '../../../subject/pods';
 import { deploymentServers, type ServerChange } from '../../changes/server-change';
 import { type ContainerPair, pairedContainers } from '../../changes/containers';
 import { differencesOf, isOnlyFormatting } from '../../changes/differences';
 import type { Consequence, Detail } from '../../report';
-import { claimsStay, detail, listed, podNames } from '../details';
+import { breaks, claimsStay, detail, listed, podNames, warning } from '../details';
+import { type DataLocation, dataLocations, usesOtherFolder } from './data-locations';
 import { foreignData } from './engine-upgrade';
 
 /** A new volume at an old path explains a lost place best. */
@@ -66,15 +65,40 @@ function describeLoss({ fate, isRenamed, folders }: Store): string {
 const movedData = serverRule(['updated'], (change) => {
   for (const pair of pairedContainers(change)) {
     // `engineUpgrade` judges whether another version can use the data.
-    if (upgradeProblem(pair.before.image ?? '', pair.after.image ?? '') !== undefined) continue;
-    if (foreignData(pair.before, pair.after) !== undefined) continue;
+    const isRefused =
+      upgradeProblem(pair.before.image ?? '', pair.after.image ?? '') ?? foreignData(pair.before, pair.after);
+    if (isRefused && !usesOtherFolder(change, pair)) continue;
     const details = describeMoves(change, pair);
     if (details.length === 0) continue;
+    if (isRefused) return inNewFolder(change, pair, details[0]);
     const claims = (pair.before.volumeMounts ?? []).flatMap(({ name }) => oldClaims(change, name));
     return { rule: 'new-volume', headline: 'BREAKS', fails: true, details, internal: { claims } };
   }
   return undefined;
 });
+
+/** Moving the files would not help, because the new version refuses them. */
+function inNewFolder(change: ServerChange, { before }: ContainerPair, move: Detail): Consequence {
+  const [{ kept }] = dataLocations(change.before, change.surroundings.before, before);
+  const filler = podOf(change.after).initContainers?.find(
+    ({ image, command = [], args = [], volumeMounts = [] }) =>
+      volumeMounts.some(({ name }) => name === kept!.volume) &&
+      (image === before.image || /upgrade|dump/.test([image, ...command, ...args].join(' '))),
+  );
+  if (filler !== undefined) {
+    return warning('engine-version', [
+      detail(
+        'data',
+        `the new version starts in another folder, which is empty unless the init container ${filler.name} fills it`,
+      ),
+      detail('first', 'take a backup, and try the change on a copy of the data'),
+    ]);
+  }
+  return breaks('new-volume', [
+    detail('data', `${move.lines[0]}. So the new version starts with an empty database`),
+    detail('first', 'dump the data with the old version, and restore the dump after the merge'),
+  ]);
+}
 
 /** The details on the first data folder of a container that moves. */
 function describeMoves(change: ServerChange, pair: ContainerPair): Detail[] {
@@ -83,25 +107,6 @@ function describeMoves(change: ServerChange, pair: ContainerPair): Detail[] {
   if (before.length === 0 || before.length !== after.length) return unmounted(change, pair);
   const moves = before.map((location, index) => describeMove(change, pair, location, after[index]));
   return moves.find((details) => details.length > 0) ?? [];
-}
-
-interface DataLocation {
-  readonly path: string;
-  /** The volume and the folder in it. Absent if the data end with the pod. */
-  readonly kept?: { readonly volume: string; readonly folder: string };
-}
-
-const partsOf = (path: string): string[] => path.split('/').filter((part) => part !== '' && part !== '.');
-
-const dataLocations = (set: Pods, manifests: Manifests, container: Container): DataLocation[] =>
-  foldersOf(set, manifests, container).map((folder) => locateFolder(set, container, folder));
-
-function locateFolder(set: Pods, container: Container, folder: DataFolder): DataLocation {
-  const { path } = folder;
-  const mount = mountOf(container.volumeMounts ?? [], path);
-  if (whyLost(set, container, folder) !== undefined) return { path };
-  const below = [...partsOf(mount?.subPath ?? ''), ...partsOf(path).slice(partsOf(mount?.mountPath ?? '').length)];
-  return { path, kept: { volume: mount?.name ?? '', folder: `/${below.join('/')}` } };
 }
 
 function describeMove(change: ServerChange, { after }: ContainerPair, from: DataLocation, to: DataLocation): Detail[] {

@@ -1,3 +1,4 @@
+import { usesOtherFolder } from './data-locations';
 import { kubectl } from '../../../advice/kubectl';
 import { engineOf } from '../../../images';
 import { imageFactsOf } from '../../../images/data-folders';
@@ -7,6 +8,7 @@ import { versionOf } from '../../../images/reference';
 import { lastUpgradeEnd, removedSettings, upgradeProblem, type UpgradeProblem } from '../../../images/upgrades';
 import type { Container } from '../../../manifest/api/types';
 import { type ContainerPair, keepsData, pairedContainers } from '../../changes/containers';
+import { isDisposable } from '../../changes/disposable';
 import { hasFailover } from '../../changes/failover';
 import { type Edit, upgradesDataOf } from '../../changes/own-database';
 import type { ServerChange } from '../../changes/server-change';
@@ -19,7 +21,8 @@ import { ownEngineOf } from '../../../subject/database';
 /** The new version of a server cannot use the data that the old one wrote, or only after a last step there. */
 export const engineUpgrade = serverRule(['updated'], (change) => {
   const upgraded = pairedContainers(change).filter(
-    ({ before, after }) => before.image !== after.image && keepsData(change.before, before),
+    (pair) =>
+      pair.before.image !== pair.after.image && keepsData(change.before, pair.before) && !usesOtherFolder(change, pair),
   );
   const images = upgraded.map(({ before, after }) => ({ before: before.image ?? '', after: after.image ?? '' }));
   if (images.some(({ before, after }) => upgradesDataOf(change.after, before) && upgradeProblem(before, after))) {
@@ -60,7 +63,12 @@ function databaseAdvice(set: Edit, { before, after }: ContainerPair): Detail | u
   if (ownEngineOf(set.after) !== 'postgresql') return undefined;
   const major = ({ image = '' }: Container) => versionOf(image)?.[0] ?? 0;
   if (major(before) < major(after)) {
-    return detail('instead', `add upgradeFrom: { version: '${major(before)}' } to the options of the engine`);
+    if (!hasFailover(set.after)) return detail('instead', standaloneAdvice(set));
+    // The library knows the old programs only of the official image.
+    const image = /^(?:docker\.io\/library\/)?postgres:[\d.]+-[\w.]+$/.test(after.image!)
+      ? ''
+      : `, image: '${before.image}'`;
+    return detail('instead', `add upgradeFrom: { version: '${major(before)}'${image} } to the options of the engine`);
   }
   if (!upgradesDataOf(set.before, after.image ?? '')) return undefined;
   const back = `${kubectl(set, `exec ${set.name}-0 -c postgresql`)} -- sh /pinned-scripts/upgrade.sh back`;
@@ -69,6 +77,12 @@ function databaseAdvice(set: Edit, { before, after }: ContainerPair): Detail | u
     { words: `wait until each server runs version ${major(after)}`, commands: [awaitVersion(set, major(after))] },
   ]);
 }
+
+/** A standalone server has no code for an upgrade. */
+const standaloneAdvice = ({ applied, surroundings }: Edit): string =>
+  isDisposable(applied.before!, surroundings)
+    ? 'the database is disposable, so give it another name, with which it starts on a new volume'
+    : 'remove standalone in a merge of its own, and upgrade in the next. Or restore a dump to a new database';
 
 /** Each server puts its old data back when it restarts, with a script that the merge removes. */
 function awaitVersion(set: Edit, major: number): string {

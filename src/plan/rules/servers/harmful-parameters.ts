@@ -1,6 +1,7 @@
 /** A parameter begins to harm failover, backups or durability: it is new, or the database has got what it harms. */
 import { assignmentsOf, ownSetup } from '../../../prove/rules/assignments';
 import { findHazards, type HarmfulParameter } from '../../../images/hazards';
+import type { Risk } from '../../../images/hazards/hazard';
 import type { Manifests } from '../../../manifest/objects';
 import { givenParameters } from '../../../prove/rules/given-parameters';
 import { podOf } from '../../../prove/rules/pods';
@@ -8,13 +9,21 @@ import { ownEngineOf } from '../../../subject/database';
 import type { Pods } from '../../../subject/pods';
 import type { Consequence } from '../../report';
 import { detail, warning } from '../details';
-import { ruleFor, serverRule } from '../rule';
+import { unlessDisposable } from '../lifecycle/disposable';
+import { type Rule, ruleFor, serverRule } from '../rule';
 
-export const harmfulParameters = serverRule(['updated', 'unchanged'], ({ before, after, surroundings }) => {
-  const earlier = hazardsOf(before, surroundings.before);
-  const isNew = ({ text, harm }: HarmfulParameter) => !earlier.some((old) => old.text === text && old.harm === harm);
-  return warnOf(hazardsOf(after, surroundings.after).filter(isNew));
-});
+/** With these, an acknowledged write or a backup is less safe than it was. */
+const LOSES_DATA: readonly Risk[] = ['corrupts', 'unwritten', 'unsynced', 'unreplicated', 'noFailover', 'noBackups'];
+
+export const harmfulParameters: Rule = (change) =>
+  serverRule(['updated', 'unchanged'], ({ before, after, surroundings }) => {
+    const earlier = hazardsOf(before, surroundings.before);
+    const isNew = ({ text, harm }: HarmfulParameter) => !earlier.some((old) => old.text === text && old.harm === harm);
+    const added = hazardsOf(after, surroundings.after).filter(isNew);
+    const found = warnOf(added);
+    const losesData = added.some(({ risks }) => risks.some((risk) => LOSES_DATA.includes(risk)));
+    return losesData ? unlessDisposable('parameters', found!.details, change) : found;
+  })(change);
 
 export const harmfulFirstParameters = ruleFor(['created'], ({ after, surroundings }) =>
   warnOf(hazardsOf(after, surroundings.after)),

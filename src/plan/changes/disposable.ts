@@ -1,0 +1,37 @@
+/** Data that their authors have declared disposable. Only the old version counts, so no change can excuse itself. */
+import type { Surroundings } from './surroundings';
+import { DISPOSABLE_ANNOTATION } from '../../manifest/annotations';
+import type { JsonObject } from '../../manifest/json';
+import { annotationOf } from '../../manifest/metadata';
+import type { WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { claimNames, claimTemplates, podSpec } from '../../manifest/workloads';
+import { RESOURCES } from '../../operators';
+import { mayHoldData } from '../../operators/guesses';
+import { ownerAmong } from '../../subject/database/parts';
+import { hasNamespace } from '../apply/applied';
+
+/** Kinds that have data, or whose pods have. */
+export const WITH_DATA = ['PersistentVolumeClaim', 'StatefulSet', ...new Set(RESOURCES.map(({ kind }) => kind))];
+
+export const isDeclaredDisposable = (object: JsonObject | undefined): boolean =>
+  annotationOf(object, DISPOSABLE_ANNOTATION) === 'true';
+
+export const hasData = (object: WrittenObject): boolean =>
+  ['StatefulSet', 'Deployment'].includes(object.kind)
+    ? claimTemplates(object.raw).length + claimNames(podSpec(object.raw)).length > 0
+    : WITH_DATA.includes(object.kind) || mayHoldData(object);
+
+const ownerIn = perObject(({ before }: Surroundings) => ownerAmong(before.statefulSets));
+
+/** By its own annotation, or by that of its database, its Namespace or its applier. */
+export function isDisposable(old: WrittenObject, surroundings: Surroundings): boolean {
+  const { live, sync } = surroundings;
+  if (isDeclaredDisposable(old.raw)) return true;
+  if (!hasNamespace(old.kind)) return false;
+  return [
+    live.before.find('Namespace', '', old.namespace)?.raw,
+    live.isInUnit(old) ? sync.appliers.before?.object : undefined,
+    ownerIn(surroundings)(old)?.raw,
+  ].some(isDeclaredDisposable);
+}
