@@ -90,6 +90,8 @@ export interface Cluster {
    * (crio.conf(5): image_volumes).
    */
   readonly hasCriO: boolean;
+  /** Only for the tokens of releases up to 1.7.0, which assumed no spare node in the zones of `minDomains`. */
+  readonly isAsReleased?: true;
   /** Present if a profile describes nodes, classes or volumes. */
   readonly isFromProfile?: true;
   /** Whether the profile says that the policies of the guards are installed. */

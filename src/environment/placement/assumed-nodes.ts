@@ -27,7 +27,8 @@ export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): 
   // A zone with two pods needs a second node, or its node could never be drained.
   const required = zonesNeeded(own, cluster, 0);
   const forDrains = replicas > required || (replicas > 1 && sharesZones(own)) ? 2 * required : 0;
-  const forSpread = zoneSpreads(own).length > 0 && spreadZones(own) > 1 ? nodesForSpread(own, replicas) : 0;
+  const withoutSpare = cluster.isAsReleased ? Math.max(1, required) : 1;
+  const forSpread = zoneSpreads(own).length > 0 && spreadZones(own) > withoutSpare ? nodesForSpread(own, replicas) : 0;
   const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes, forDrains, forSpread));
   // Pods that need a node each must not lose nodes to a zone that they may not use.
   const usable = keepsApartBy(HOSTNAME, own, cluster) ? new Set(namesAsked(own.pod, ZONE_KEYS)).size : 0;

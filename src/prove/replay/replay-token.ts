@@ -6,7 +6,7 @@ import { modelOf } from '../../cluster/model';
 import { type Problem, READY_PEERS } from '../../cluster/problem';
 import type { ClusterOptions } from '../../environment/options';
 import type { Manifests } from '../../manifest/objects';
-import { type Subject, subjectWith } from '../../subject';
+import { type Subject, subjectWith, subjectOf } from '../../subject';
 import { type ProveInput, subjectsNamed } from '../../subject/chosen';
 import { theOne } from '../../subject/named';
 import { type Refutation, counterexampleOf, sceneOf } from '../counterexample';
@@ -71,7 +71,13 @@ const STAYING_STATES = 20_000;
 export function replayToken(input: ProveInput, options: TokenOptions): ReplayedToken {
   const pinned = readToken(options.token);
   const { subjects, manifests } = subjectsNamed(input, options);
-  const replayed = (subject: Subject): ReplayedToken => replayedOn(subject, manifests, pinned);
+  const replayed = (subject: Subject): ReplayedToken => {
+    const present = replayedOn(subject, manifests, pinned);
+    if (present.sameProblem) return present;
+    const { manifest, kubernetes, cluster } = subject;
+    const earlier = subjectOf(manifest, kubernetes, manifests, { ...cluster, isAsReleased: true });
+    return [replayedOn(earlier, manifests, pinned)].find(({ sameProblem }) => sameProblem) ?? present;
+  };
   const isShared = options.set !== undefined && subjects.length > 1;
   return (isShared ? meantBy(subjects.map(replayed)) : undefined) ?? replayed(theOne(subjects));
 }
