@@ -299,6 +299,8 @@ export interface NotChecked {
   readonly needsFetch?: true;
   /** The objects that declare it, such as `OCIRepository db`. */
   readonly objects?: readonly string[];
+  /** In no JSON output. Present for a file that a unit which was not opened may read. */
+  readonly internal?: { readonly isUnopened: true };
 }
 
 export interface ChangedFile {

@@ -56,3 +56,26 @@ test.each<[string, object[], object[], string[]]>([
 ])('the declaration of %s', (_, old, written, failing) => {
   expect(answer(yaml(...old), yaml(...written)).failing).toEqual(failing);
 });
+
+test.each([
+  ['stays', [namespace(DECLARED)]],
+  ['goes', []],
+])('the Namespace of another overlay, which %s, does not cover production', (_, remaining) => {
+  const units = [
+    { name: 'dev', before: sideOf([namespace(DECLARED), server('db')]), after: sideOf(remaining) },
+    { name: 'prod', before: sideOf([server('db')]), after: sideOf([]) },
+  ];
+  expect(planOfUnits(units).sets.map(({ consequences }) => consequences.some(({ fails }) => fails))).toEqual([
+    false,
+    true,
+  ]);
+});
+
+test('the Namespace of another unit covers the objects that are deleted with it', () => {
+  const units = [[namespace(DECLARED)], STAGE].map((objects, name) => ({
+    name: `${name}`,
+    before: sideOf(objects),
+    after: sideOf([]),
+  }));
+  expect(planOfUnits(units).exitCode).toBe(0);
+});

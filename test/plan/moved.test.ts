@@ -3,6 +3,7 @@ import { answerOf, API, database, server, service } from './stage';
 import type { Applier } from '../../src/manifest/applier';
 import { planOfUnits } from '../../src/plan';
 import { synthesized } from '../docs/program';
+import { claim, deployment } from '../input/merge/repository';
 import { applierOf, sideOf } from '../tools/versions';
 
 const TOOLS = {
@@ -46,6 +47,34 @@ describe.each(Object.keys(TOOLS) as Tool[])('%s', (tool) => {
     });
   });
 
+  test('a Deployment with its PVC fails', () => {
+    const objects = [deployment('notes', 'notes:1', 'files'), claim('files')];
+    expect(moved(objects, by(tool, 'a'), by(tool, 'b'))).toMatchObject({
+      rows: ['DATA LOSS notes'],
+      failing: ['notes/moved'],
+    });
+  });
+
+  test('the first step does not count in the same merge', () => {
+    const units = [
+      { name: 'old', before: sideOf(PLAIN, by(tool, 'a')), after: sideOf([], by(tool, 'a', false)) },
+      { name: 'new', before: sideOf([], by(tool, 'b')), after: sideOf(PLAIN, by(tool, 'b')) },
+    ];
+    expect(answerOf(planOfUnits(units)).rows).toEqual(['WARNING db']);
+  });
+
+  test('another cluster gets no data', () => {
+    const spec = { destination: { server: 'https://other.example.com' }, kubeConfig: { secretRef: { name: 'other' } } };
+    const receiver = applierOf(tool, 'b', { objects: [], settings: { spec } });
+    expect(moved(PLAIN, by(tool, 'a'), receiver).failing).toEqual(['db/protection']);
+  });
+
+  test('a disposable unit takes no data without an acceptance', () => {
+    const metadata = { annotations: { 'cdk8s-stateful/disposable': 'true' } };
+    const receiver = applierOf(tool, 'b', { objects: [], settings: { metadata } });
+    expect(moved(PLAIN, by(tool, 'a', false), receiver).failing).toEqual(['db/protection']);
+  });
+
   test('an edit during the move is judged as an update', () => {
     const edited = [server('db', {}, {}, { replicas: 3, serviceName: 'other' }), service('db')];
     expect(moved(PLAIN, by(tool, 'a', false), by(tool, 'b'), edited).failing).toEqual(['db/rejected']);
@@ -58,4 +87,10 @@ test('the removal of the old Kustomization in the same merge fails', () => {
     rows: ['BREAKS db'],
     failing: ['db/moved'],
   });
+});
+
+test('a database fails also if only the next sync with pruning deletes it', () => {
+  const applier = by('Argo CD', 'a', false);
+  const plan = planOfUnits([{ before: sideOf(PLAIN, applier), after: sideOf([], applier) }]);
+  expect(answerOf(plan).failing).toEqual(['db/protection']);
 });

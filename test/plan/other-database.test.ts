@@ -1,5 +1,5 @@
 /** Goal: `plan` follows the application from one database to another. */
-import { answer, API, client, database, program, server, service } from './stage';
+import { answer, API, client, database, program, server, service, cronJob } from './stage';
 import { yaml } from '../input/merge/repository';
 
 const BUCKET = 'backups: Backups.toBucket(bucket)';
@@ -39,6 +39,16 @@ describe('a program', () => {
     );
   });
 
+  test('fails for a copy in which the application gets another name, or that lacks TLS', () => {
+    const copy = (props = '') => [database('db2', `${BUCKET}, ${RESTORED}, ${props}`), `db2.${STATED}`];
+    expect(answer(program(...OLD, uses('db')), program(...KEPT, ...copy(), uses('db2', 'orders'))).failing).toEqual(
+      FAILS,
+    );
+    const secured = [API, database('db', `${BUCKET}, tlsSecretName: 'tls'`)];
+    const written = program(...secured, "db.addDatabase('shop');", ...copy(), uses('db2'));
+    expect(answer(program(...secured, uses('db')), written).text).toContain('only db has TLS');
+  });
+
   test('fails for a new declared database of the same servers', () => {
     const { failing, text } = answer(program(...OLD, uses('db')), program(...KEPT, uses('db', 'orders')));
     expect(failing).toEqual(FAILS);
@@ -59,6 +69,9 @@ describe('plain manifests', () => {
   const BOTH = [...FIRST, server('db2'), service('db2')];
   const STATES = { annotations: { 'cdk8s-stateful/guarantees': 'keeps volumes' } };
   const DISPOSABLE = { annotations: { 'cdk8s-stateful/disposable': 'true' } };
+  const withString = (host: string) =>
+    JSON.parse(JSON.stringify(client('HOST')).replace('postgres://HOST:5432/shop', `Host=${host};Port=5432`));
+  const dump = cronJob('dump', 'pg_dump -h db2 shop');
   const reader = { ...client('db2'), metadata: { name: 'reader' } };
 
   test.each<[string, object[], object[], failing: string[], warnings: string[]]>([
@@ -70,6 +83,15 @@ describe('plain manifests', () => {
       FAILS,
       [],
     ],
+    ['a connection string', [...FIRST, withString('db')], [...BOTH, withString('db2')], FAILS, []],
+    [
+      'a client with a new name',
+      [...FIRST, { ...client('db'), metadata: { name: 'old' } }],
+      [...BOTH, client('db2')],
+      FAILS,
+      [],
+    ],
+    ['a database that only a dump uses', [...BOTH, dump, client('db')], [...BOTH, dump, client('db2')], FAILS, []],
     ['one of two addresses', [...FIRST, client('db', 'db')], [...BOTH, client('db2', 'db')], FAILS, []],
     ['a database that others use', [...BOTH, reader, client('db')], [...BOTH, reader, client('db2')], [], FAILS],
     ['a server outside', [...FIRST, client('db')], [...FIRST, client('db.example.com')], [], FAILS],

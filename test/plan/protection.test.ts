@@ -7,7 +7,9 @@ const BUCKET = 'backups: Backups.toBucket(bucket)';
 const ENCRYPTED = "backups: Backups.toBucket(bucket, { encryptionSecretName: 'passphrase' })";
 const MYSQL = "engine: Engine.mysql({ version: '8.4' })";
 const UNSYNCED = "engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } })";
-const CACHE = "engine: Engine.valkey({ version: '8.1', configuration: { 'maxmemory-policy': 'allkeys-lru' } })";
+const valkey = (settings: string): string =>
+  `engine: Engine.valkey({ version: '8.1', configuration: { ${settings} } })`;
+const CACHE = valkey("'maxmemory-policy': 'allkeys-lru'");
 
 describe('a StatefulDatabase', () => {
   test.each([
@@ -19,6 +21,14 @@ describe('a StatefulDatabase', () => {
     ['all servers', '', 'replicas: 0', 'db/protection'],
     ['its bootstrap marker', '', 'mayStartEmpty: true', 'db/protection'],
     ['fsync', '', UNSYNCED, 'db/parameters'],
+    ['durability', valkey(''), valkey("appendonly: 'no'"), 'db/parameters'],
+    ['durability', valkey(''), CACHE, 'db/parameters'],
+    [
+      'its backups',
+      `${MYSQL}, ${BUCKET}`,
+      `${MYSQL}, backups: Backups.toBucket(bucket, { schedule: Cron.schedule({ minute: '0', hour: '0', day: '31', month: '2' }) })`,
+      'db/protection',
+    ],
   ])('fails for the loss of %s', (words, old, written, id) => {
     const versions = [old, written].map((props) => program(database('db', props))) as [string, string];
     const { failing, text } = answer(...versions);
@@ -65,6 +75,11 @@ describe('plain manifests', () => {
   const cluster = (spec: object) =>
     resource('postgresql.cnpg.io/v1', 'Cluster', 'pg', { spec: { instances: 3, storage: { size: '1Gi' }, ...spec } });
   const SCHEDULE = resource('velero.io/v1', 'Schedule', 'daily', { spec: { schedule: '0 3 * * *' } });
+  const redis = (...args: string[]) => server('db', { image: 'redis:7.4', args });
+  const mysql = (...args: string[]) =>
+    server('db', { image: 'mysql:8.4', args, volumeMounts: [{ name: 'data', mountPath: '/var/lib/mysql' }] });
+  const TWO = ['db', 'db2'].flatMap((name) => [server(name), service(name)]);
+  const dumpOf = (name: string) => cronJob(`${name}-dump`, `pg_dump -h ${name} shop`);
   const declared = (replicas: number) =>
     server(
       'db',
@@ -88,6 +103,27 @@ describe('plain manifests', () => {
       ['pg/protection'],
     ],
     ['fsync is switched off', [server('db')], [server('db', { args: ['-c', 'fsync=off'] })], ['db/parameters']],
+    [
+      'commits no longer wait',
+      [server('db')],
+      [server('db', { args: ['-c', 'synchronous_commit=off'] })],
+      ['db/parameters'],
+    ],
+    ['MySQL no longer flushes', [mysql()], [mysql('--innodb-flush-log-at-trx-commit=0')], ['db/parameters']],
+    ['Redis loses its append-only file', [redis('--appendonly', 'yes')], [redis()], ['db/parameters']],
+    [
+      'Redis syncs more often',
+      [redis('--appendonly', 'yes')],
+      [redis('--appendonly', 'yes', '--appendfsync', 'always')],
+      [],
+    ],
+    ['a cache goes', [redis('--maxmemory-policy', 'allkeys-lru')], [], []],
+    [
+      'a dump of another database takes the place',
+      [...TWO, dumpOf('db')],
+      [...TWO, dumpOf('db2')],
+      ['db-dump/protection'],
+    ],
     ['one of three replicating servers remains', [declared(3)], [declared(1)], ['db/protection']],
   ])('%s', (_, old, written, failing) => {
     const other = [client('example.com'), service('other', 'api')];

@@ -68,7 +68,7 @@ export function fileCoverage(
     account: {
       files: versions.changed.map((path) => ({ path, status: statusOf(path) })),
       notChecked: [...entries.values()].map(([first]) => first),
-      hasUnopened: shown.some(isUnopened),
+      hasUnopened: shown.some(isUnopened) || open.some(({ entry }) => entry.internal?.isUnopened),
       isFollowed: ({ kind, name }) => followed.has(`${kind} ${name}`),
     },
     diagnostics: [

@@ -51,7 +51,10 @@ export function unreadFile(
   }
   const possibleReader = /\.md$/i.test(file) ? undefined : findPossibleReader(file, side);
   if (possibleReader !== undefined) {
-    return entry(`${possibleReader.name} may read it, and ${possibleReader.reason}`, possibleReader.advice);
+    return {
+      ...entry(`${possibleReader.name} may read it, and ${possibleReader.reason}`, possibleReader.advice),
+      internal: { isUnopened: true },
+    };
   }
   if (names.some((candidate) => candidate.startsWith('.') && candidate !== '.')) {
     // Settings of other programs have at most one of the two fields.

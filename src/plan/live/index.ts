@@ -59,7 +59,7 @@ function manifestAfter({ applied, pruned, sync }: Entry): WrittenObject | undefi
 }
 
 const isReceived = ({ applied, unit }: Entry): boolean =>
-  applied.before === undefined || (unit.received?.includes(identityOf(applied.before)) ?? false);
+  applied.before === undefined || (unit.received?.has(identityOf(applied.before)) ?? false);
 
 const isDeleted = ({ applied, sync }: Entry): boolean =>
   sync.fateOf(applied)?.isDeleted === true || sync.recreationOf(applied) !== undefined;

@@ -3,6 +3,7 @@ import { type ClusterNetwork, clusterNetwork, possibleClients } from './clients'
 import { type Use, usesOf } from './databases';
 import { touchedBy } from './touched';
 import { engineOf } from '../../images';
+import { lastPartOf } from '../../images/reference';
 import { unique } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { allContainers, isWorkload, podSpec } from '../../manifest/workloads';
@@ -10,6 +11,7 @@ import { serviceAt } from '../../prove/rules/routes';
 import { readDatabase } from '../../subject/database';
 import { databaseName, readTemplate } from '../../subject/pod-groups';
 import { identityOf } from '../apply/applied';
+import { resultsOfKinds } from '../apply/neighbours';
 import type { Surroundings } from '../changes/surroundings';
 
 export interface Switch {
@@ -29,7 +31,8 @@ const isSame = (a: Use, b: Use): boolean =>
 const programOf = ({ raw }: WrittenObject): string | undefined =>
   readDatabase(raw)?.engine ?? podSpec(raw).containers.flatMap((each) => engineOf(each)?.name ?? [])[0];
 
-const wordsOf = ({ raw }: WrittenObject): string[] =>
+/** The words in the variables of a workload, among which is the name of its declared database. */
+export const wordsOf = ({ raw }: WrittenObject): string[] =>
   allContainers(podSpec(raw)).flatMap(({ env = [] }) => env.flatMap(({ value = '' }) => value.split(/[^\w-]/)));
 
 function otherName(old: WrittenObject, client: WrittenObject, from: WrittenObject, to: WrittenObject): Switch[] {
@@ -41,8 +44,26 @@ function otherName(old: WrittenObject, client: WrittenObject, from: WrittenObjec
   return left === undefined || added === undefined ? [] : [{ client, from, to, names: [left, added] }];
 }
 
-function switchesOf(client: WrittenObject, before: ClusterNetwork, after: ClusterNetwork): Switch[] {
-  const old = before.find(client.kind, client.namespace, client.name);
+const imagesOf = ({ raw }: WrittenObject): string =>
+  podSpec(raw)
+    .containers.map(({ image = '' }) => lastPartOf(image))
+    .join();
+
+/** The only removed workload with the same programs, which a new one probably replaces under another name. */
+function predecessorOf(client: WrittenObject, { results }: Surroundings): WrittenObject | undefined {
+  const alike = resultsOfKinds(results, client.namespace, [client.kind]).filter(
+    ({ outcome, before }) => outcome === 'left' && imagesOf(before!) === imagesOf(client),
+  );
+  return alike.length === 1 && client.kind !== 'CronJob' ? alike[0].before : undefined;
+}
+
+function switchesOf(
+  client: WrittenObject,
+  before: ClusterNetwork,
+  after: ClusterNetwork,
+  surroundings: Surroundings,
+): Switch[] {
+  const old = before.find(client.kind, client.namespace, client.name) ?? predecessorOf(client, surroundings);
   if (old === undefined) return [];
   const [oldUses, uses] = [usesOf(old, before), usesOf(client, after)];
   const added = uses.filter(
@@ -85,5 +106,5 @@ export function findSwitches(surroundings: Surroundings): Switch[] {
     isWorkload(object) ? object.kind !== 'Job' && databaseName(readTemplate(object)) === '' : false;
   return unique(all.flatMap(({ kind, namespace, name }) => after.find(kind, namespace, name) ?? []))
     .filter(isApplication)
-    .flatMap((client) => switchesOf(client, before, after));
+    .flatMap((client) => switchesOf(client, before, after, surroundings));
 }

@@ -3,6 +3,7 @@ import { isChecked } from './coverage';
 import { startOfPods } from './start';
 import { unknownForData } from './unknown-for-data';
 import { wordsOf } from '../../advice/step';
+import { same } from '../../manifest/compare';
 import { latestOf } from '../apply/applied';
 import { type Difference, differencesOf } from '../changes/differences';
 import { describeChanges } from '../changes/generated';
@@ -35,7 +36,8 @@ export function planObject(change: ObjectChange, clash: Consequence | undefined)
   if (!isChecked(change)) {
     row.unchecked = true;
     if (hasSchema) row.hasSchema = true;
-    if (appliesOthers(latestOf(applied))) row.internal = { ...row.internal, appliesOthers: true };
+    const changesSpec = !same(applied.before?.raw.spec, applied.after?.raw.spec);
+    if (changesSpec && appliesOthers(latestOf(applied))) row.internal = { ...row.internal, appliesOthers: true };
   }
   return { ...row, ...unknownForData(applied, consequences), ...startOfPods(change, consequences) };
 }

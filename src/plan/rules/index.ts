@@ -34,7 +34,7 @@ import { newPublications } from './database/publications';
 import { fixedLayout } from './database/fixed-layout';
 import { metrics } from './database/metrics';
 import { pooledClient } from './database/pooler';
-import { harmfulFirstParameters, harmfulParameters } from './servers/harmful-parameters';
+import { harmfulFirstParameters, harmfulParameters, weakerPersistence } from './servers/harmful-parameters';
 import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
 import { newPasswords, rotations } from './database/rotations';
@@ -46,7 +46,7 @@ import { losses } from './database/losses';
 import { otherDatabase } from './database/other-database';
 import { lostProtection, lostWatch, withoutBackups } from './database/protection';
 import { becomesDisposable } from './lifecycle/disposable';
-import { isHandedOver, movedSet } from './lifecycle/moved';
+import { isHandedOver, movedObject } from './lifecycle/moved';
 import { removedDatabase } from './lifecycle/removed-database';
 import { stoppedBackups } from './lifecycle/stopped-backups';
 import { automaticRollback } from './programs/rollback';
@@ -123,7 +123,6 @@ const RULES: readonly Rule[] = [
   secondWriter,
   takenClaim,
   otherDatabase,
-  movedSet,
   lostProtection,
   becomesDisposable,
   objectRule(stoppedBackups),
@@ -208,6 +207,7 @@ const RULES: readonly Rule[] = [
   metrics,
   accountsDeployment,
   harmfulParameters,
+  weakerPersistence,
   harmfulFirstParameters,
   changedParameters,
   pooledClient,
@@ -267,9 +267,7 @@ const markAfterSteps = (consequence: Consequence): Consequence => ({ ...conseque
 
 /** The worst first. A refusal comes before those that follow the steps that replace it. */
 export function objectConsequences(change: ObjectChange): Consequence[] {
-  // The row of the StatefulSet speaks for the objects that move with it. Only a PVC can lose something itself.
-  if (isHandedOver(change.applied, change.surroundings) && change.applied.before!.kind !== 'PersistentVolumeClaim')
-    return [];
+  if (isHandedOver(change.applied, change.surroundings)) return movedObject(change);
   if (change.applied.outcome === 'refused' && !isForced(change)) {
     const later = withGeneralRules(RULES.slice(REQUEST_RULES.length), change).sort(byHeadline);
     return withPreparations([...applyRules(REQUEST_RULES, change), ...later.map(markAfterSteps)]);
@@ -294,6 +292,7 @@ const REPLACES: { readonly [Id in Consequence['rule']]?: readonly Consequence['r
 
 /** The worst first; then those that a refused change has after the steps that replace it. */
 export function setConsequences(change: SetChange): Consequence[] {
+  if (isHandedOver(change.applied, change.surroundings)) return movedObject(change);
   const found = findSetConsequences(change);
   if (change.kind !== 'refused' || change.afterSteps === undefined) return withoutReplaced(found);
   const later = findSetConsequences(change.afterSteps).filter(

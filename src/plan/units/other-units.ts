@@ -5,7 +5,7 @@ import { identify } from '../../manifest/metadata';
 import { identityOf } from '../apply/applied';
 import type { FindClass } from '../apply/bound-claims';
 import { latestIn, type Repository } from '../tools';
-import { addedObjects, mayShareCluster } from './moves';
+import { addedObjects, mayHandOver, mayShareCluster } from './moves';
 import type { PlanUnit } from './unit';
 import { groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
@@ -21,6 +21,8 @@ export type Untouched = (kind: string, word?: string, inAllClusters?: boolean) =
 
 export interface OtherUnits extends Repository {
   readonly receiverOf: (object: WrittenObject) => PlanUnit | undefined;
+  /** Whether the unit itself gets this object from one of them (moves.ts). */
+  readonly isReceived: (object: WrittenObject) => boolean;
   /** Their objects of one kind before the change, and after it. */
   readonly before: (kind: string) => readonly WrittenObject[];
   readonly after: (kind: string) => readonly WrittenObject[];
@@ -80,7 +82,8 @@ export function otherUnitsIn(units: readonly PlanUnit[], untouched: Untouched): 
     receiverOf: (object) =>
       unitsByAddedObject()
         .get(identityOf(object))
-        ?.find((receiver) => mayShareCluster(receiver, unit)),
+        ?.find((receiver) => mayHandOver(unit, receiver)),
+    isReceived: (object) => unit.received?.has(identityOf(object)) ?? false,
     before: (kind) => objectsBeside(unit, 'before', kind),
     after: (kind) => objectsBeside(unit, 'after', kind),
     findClass(name) {

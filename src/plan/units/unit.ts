@@ -42,7 +42,7 @@ export interface PlanUnit {
   readonly before: UnitVersion;
   readonly after: UnitVersion;
   /** The identities of the objects in `before` that another unit has applied so far (moves.ts). */
-  readonly received?: readonly string[];
+  readonly received?: ReadonlySet<string>;
 }
 
 export const withUnitName = <Row extends SetPlan | ObjectPlan>(row: Row, { name }: PlanUnit): Row =>

@@ -3,6 +3,7 @@ import type { Form } from './forms';
 import type { Outcome } from '../loss-table';
 import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
+import type { JsonObject } from '../../manifest/json';
 import { allContainers } from '../../manifest/workloads';
 import { readInitialSource } from '../../subject/dumps';
 import type { PodGroup } from '../../subject/pod-groups';
@@ -18,9 +19,15 @@ export interface Backups {
   readonly archive?: 'claim' | 'object store' | 'continuous';
 }
 
+/** Whether a CronJob is suspended, or has a schedule without any date, such as 31 February. */
+export function neverRuns(cronJob: JsonObject): boolean {
+  const { suspend, schedule = '' } = typed(cronJob, 'CronJob').spec ?? {};
+  return suspend === true || /^\S+ \S+ (?:3[01] 0?2|31 (?:0?[469]|11)) [*?]$/.test(schedule.trim());
+}
+
 /** Undefined if no backup is scheduled. */
 export function readBackups(servers: PodGroup, helpers: readonly PodGroup[]): Backups | undefined {
-  const running = helpers.filter(({ written }) => typed(written.raw, 'CronJob').spec?.suspend !== true);
+  const running = helpers.filter(({ written }) => !neverRuns(written.raw));
   const backup = running.find(({ role }) => role === 'backup');
   const isVerified = running.some(({ role }) => role === 'verify');
   const hasImport = ['dump', 'server'].includes(readInitialSource(helpers)?.kind ?? '');

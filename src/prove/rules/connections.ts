@@ -123,12 +123,18 @@ function inUse(texts: readonly Text[]): readonly Text[] {
 /** After the scheme or user of a URL, after an option or key for a host, before a port, or with `.svc`. */
 const HOST =
   /(?<=:\/\/|@|\/dev\/tcp\/|\s-h ?|host(?:name)?(?: ?[=:] ?|[ >])|\bcqlsh )[a-z][a-z\d.-]*|(?<![\w./-])[a-z][a-z\d.-]*(?=[: ]\d{2,5}(?![\w.-])|\.svc\b)(?:\.svc)?/g;
+/** As .NET and ODBC write it: `Host=db;Port=5432`. */
+const IN_CONNECTION_STRING = /(?<=(?:^|;) ?(?:Host|Server|Data Source)=(?:tcp:)?)[a-z][a-z\d.-]*(?=[;,]|$)/g;
 const ANY_NAME = /(?<=^|[\s,]|:\/\/)[a-z][a-z\d.-]*/g;
 
 export function addressesIn({ key, text }: Text): Address[] {
   // The scheme and the user of a URL are often named like a Service.
   const plain = text.replace(/["']/g, '').replace(linear(/[\w+]{1,30}:\/\/(?:[^\s/@]{0,200}@)?/g), '://');
-  const matches = [...plain.matchAll(HOST), ...(HOLDS_HOST.test(key) ? plain.matchAll(ANY_NAME) : [])];
+  const matches = [
+    ...plain.matchAll(HOST),
+    ...plain.matchAll(IN_CONNECTION_STRING),
+    ...(HOLDS_HOST.test(key) ? plain.matchAll(ANY_NAME) : []),
+  ];
   return matches.flatMap(({ 0: host, index }) => {
     const rest = plain.slice(index + host.length, index + host.length + 30);
     // A variable or a pattern completes the name.

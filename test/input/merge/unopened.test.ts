@@ -1,5 +1,5 @@
 /** Goal: a change of a release or a chart that was not opened never passes. */
-import { application, merge, plan, resource, yaml } from './repository';
+import { application, merge, plan, resource, yaml, kustomization } from './repository';
 import { inScratchRepository } from '../../cli/scratch-repository';
 import { planOf } from '../../plan/manifests';
 
@@ -58,4 +58,35 @@ test('a release under ignore is no reason', () => {
     { 'apps/notes.yaml': yaml(SOURCE, release(false)) },
   );
   expect(plan().exitCode).toBe(0);
+});
+
+test.each<[string, object, number]>([
+  ['a label', { labels: { team: 'shop' } }, 0],
+  ['the declaration as disposable', { annotations: { 'cdk8s-stateful/disposable': 'true' } }, 1],
+])('a Kustomization gets %s', (_, metadata, exitCode) => {
+  const old = kustomization('notes', './apps');
+  merge(
+    { 'clusters/apps.yaml': yaml(old), 'apps/settings.yaml': yaml(settings('info')) },
+    { 'clusters/apps.yaml': yaml({ ...old, metadata: { ...old.metadata, ...metadata } }) },
+  );
+  expect(plan().exitCode).toBe(exitCode);
+});
+
+test('a Kustomization of a folder gets another interval', () => {
+  merge(
+    { 'clusters/apps.yaml': yaml(kustomization('notes', './apps')), 'apps/settings.yaml': yaml(settings('info')) },
+    { 'clusters/apps.yaml': yaml(kustomization('notes', './apps', { interval: '5m' })) },
+  );
+  expect(plan().exitCode).toBe(0);
+});
+
+test('values that an ApplicationSet of unknown clusters may read', () => {
+  const source = { repoURL: ADDRESS, chart: 'notes', helm: { valueFiles: ['$own/values/{{name}}.yaml'] } };
+  const spec = { generators: [{ clusters: {} }], template: { metadata: { name: '{{name}}' }, spec: { source } } };
+  const set = resource('argoproj.io/v1alpha1', 'ApplicationSet', 'notes', { spec });
+  merge(
+    { 'apps/set.yaml': yaml(set), 'values/prod.yaml': 'persistence: true' },
+    { 'values/prod.yaml': 'persistence: false' },
+  );
+  expect(plan().exitCode).toBe(3);
 });

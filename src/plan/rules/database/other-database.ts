@@ -1,14 +1,15 @@
 /** An application leaves its database for an empty one, or for one that keeps its data less safely. */
 import { describeWorsening } from './losses';
+import { encryptionOf } from './protection';
 import { admitted } from '../../../admission/admitted';
 import { NO_OBJECTS } from '../../../manifest/nearby';
 import { kindAndName, type WrittenObject, type Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import { implies, statedBy, statedText } from '../../../manifest/stated';
+import { podSpec } from '../../../manifest/workloads';
 import { findLosses } from '../../../prove/losses';
-import { readForm } from '../../../prove/losses/forms';
 import { subjectOf, type Subject } from '../../../subject';
-import { readDatabase, databaseOf } from '../../../subject/database';
+import { readDatabase, databaseOf, hasCertificate } from '../../../subject/database';
 import { readInitialSource } from '../../../subject/dumps';
 import { helperPods, databaseName, readTemplate } from '../../../subject/pod-groups';
 import { type Applied, latestOf, identityOf } from '../../apply/applied';
@@ -16,12 +17,12 @@ import { findResult } from '../../apply/neighbours';
 import type { Surroundings } from '../../changes/surroundings';
 import { clusterNetwork, possibleClients } from '../../references/clients';
 import { usesOf } from '../../references/databases';
-import { findSwitches, type Switch } from '../../references/switches';
+import { findSwitches, type Switch, wordsOf } from '../../references/switches';
 import type { Consequence, Detail } from '../../report';
 import { claimNamesOf, mountsOf } from '../../storage/mounts';
 import { breaks, detail, detailIf, warning } from '../details';
 import { isNeeded } from '../lifecycle/disposable';
-import { isRenamed } from '../lifecycle/new-and-removed-sets';
+import { isSucceeded } from '../lifecycle/new-and-removed-sets';
 import type { Rule } from '../rule';
 
 type Version = 'before' | 'after';
@@ -47,7 +48,7 @@ function isContinued({ from, to, names }: Switch, surroundings: Surroundings): b
   if (to === undefined || names !== undefined) return false;
   const { storage } = surroundings;
   const old = resultOf(from, surroundings);
-  if (old?.outcome === 'left' && (isRenamed(old, surroundings) || storage.dataOf(old)?.successor)) return true;
+  if (old?.outcome === 'left' && isSucceeded(old, surroundings)) return true;
   const claimsOf = (workload: WrittenObject, version: Version): string[] =>
     mountsOf(workload, storage[version]).flatMap((mount) => claimNamesOf(mount, workload));
   return (
@@ -55,27 +56,38 @@ function isContinued({ from, to, names }: Switch, surroundings: Surroundings): b
   );
 }
 
+/** These connect to an empty database too. */
+const TOOLS = /exporter|admin|bouncer|proxy|backup/;
+
 function hadClients(database: WrittenObject, surroundings: Surroundings): boolean {
   const network = clusterNetwork('before', surroundings);
   const isUser = (client: WrittenObject): boolean =>
+    ['Deployment', 'StatefulSet', 'DaemonSet'].includes(client.kind) &&
+    !podSpec(client.raw).containers.every(({ image = '' }) => TOOLS.test(image)) &&
     databaseName(readTemplate(client)) === '' &&
     usesOf(client, network).some((use) => use.database && identityOf(use.database) === identityOf(database));
   return possibleClients(database, network).some(isUser);
 }
 
 /** `empty` and `filled` follow from the manifests. A team can have copied the data by hand, which is `not known`. */
-function contentsOf({ to, names }: Switch, surroundings: Surroundings): 'empty' | 'filled' | 'not known' {
+function contentsOf({ client, from, to, names }: Switch, surroundings: Surroundings): 'empty' | 'filled' | 'not known' {
   if (names !== undefined) return 'empty';
   if (to === undefined) return 'not known';
   const old = surroundings.live.before.find(to.kind, to.namespace, to.name);
-  const sourceIn = (set: WrittenObject | undefined, version: Version): object | undefined => {
-    const own = ownDatabase(set, version, surroundings);
-    return (
-      own && (databaseOf(own.subject)!.continuousSource ?? readInitialSource(helperPods(own.subject, own.manifests)))
-    );
-  };
   // initialData has no effect on a database that has started without it.
-  if (old === undefined ? sourceIn(to, 'after') : sourceIn(old, 'before')) return 'filled';
+  const own = old === undefined ? ownDatabase(to, 'after', surroundings) : ownDatabase(old, 'before', surroundings);
+  const source = own && readInitialSource(helperPods(own.subject, own.manifests));
+  if (source ?? (own && databaseOf(own.subject)!.continuousSource)) {
+    const [declared, copied] = [to, from].map(({ raw }) => readDatabase(raw)?.databases ?? []);
+    const used = declared.filter((name) => wordsOf(client).includes(name));
+    // A backup has the databases under their old names, and an import can give them new ones.
+    const isOtherName =
+      (source?.databases.length ?? 0) === 0 &&
+      copied.length > 0 &&
+      used.length > 0 &&
+      !used.some((name) => copied.includes(name));
+    return isOtherName ? 'empty' : 'filled';
+  }
   return old === undefined || !hadClients(old, surroundings) ? 'empty' : 'not known';
 }
 
@@ -83,12 +95,23 @@ function describeWeaker({ from, to, names }: Switch, surroundings: Surroundings)
   if (names !== undefined) return [];
   const stated = to === undefined ? [] : statedBy(to.raw).stated;
   const lacking = statedBy(from.raw).stated.filter((line) => !implies(stated, line));
-  const [before, after] = [ownDatabase(from, 'before', surroundings), ownDatabase(to, 'after', surroundings)].map(
-    (own) => own && findLosses(own.subject, own.manifests),
-  );
+  const [old, next] = [ownDatabase(from, 'before', surroundings), ownDatabase(to, 'after', surroundings)];
+  const [before, after] = [old, next].map((own) => own && findLosses(own.subject, own.manifests));
+  const isEncrypted = (own: typeof old): boolean =>
+    encryptionOf(own!.subject, helperPods(own!.subject, own!.manifests)) !== undefined;
   return [
     ...lacking.map((line) => detail('stated', `only ${from.name} has the guarantee "${statedText(line)}"`)),
     ...(before && after ? describeWorsening(before, after) : []),
+    ...detailIf(
+      !!old && !!next && hasCertificate(old.subject) && !hasCertificate(next.subject),
+      'worse',
+      `only ${from.name} has TLS`,
+    ),
+    ...detailIf(
+      !!old && !!next && isEncrypted(old) && !isEncrypted(next),
+      'worse',
+      `only ${from.name} has encrypted backups`,
+    ),
   ];
 }
 
@@ -112,9 +135,7 @@ function adviseFilling({ from, to, names }: Switch, surroundings: Surroundings):
 }
 
 function judge(found: Switch, surroundings: Surroundings): Consequence | undefined {
-  const old = ownDatabase(found.from, 'before', surroundings);
-  const isCache = old && readForm(old.subject, old.manifests)?.isCache;
-  if (isCache || !isNeeded(found.from, surroundings) || isContinued(found, surroundings)) return undefined;
+  if (!isNeeded(found.from, surroundings) || isContinued(found, surroundings)) return undefined;
   const contents = contentsOf(found, surroundings);
   const weaker = describeWeaker(found, surroundings);
   const details = [

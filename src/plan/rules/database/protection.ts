@@ -11,7 +11,7 @@ import type { Subject } from '../../../subject';
 import { databaseOf, hasCertificate, isDatabase } from '../../../subject/database';
 import { isPartOf } from '../../../subject/database/parts';
 import { readBucketDumps } from '../../../subject/dumps';
-import { helperPods, serverPods } from '../../../subject/pod-groups';
+import { helperPods, serverPods, type PodGroup } from '../../../subject/pod-groups';
 import { latestOf } from '../../apply/applied';
 import { CUSTOM, resultsOfKinds } from '../../apply/neighbours';
 import type { Edit } from '../../changes/own-database';
@@ -71,12 +71,14 @@ function lostBackups(change: Edit): Lost | undefined {
   return before.archive && !after.archive ? ['its WAL archive', 'a restore ends at the last dump'] : undefined;
 }
 
+/** The Secret with the passphrase of the backups. */
+export const encryptionOf = (set: Subject, helpers: readonly PodGroup[]): string | undefined =>
+  (databaseOf(set)?.continuousBackups ?? readBucketDumps(helpers))?.encryption;
+
 function lostEncryption(change: Edit): Lost | undefined {
-  const before =
-    databaseOf(change.before)?.continuousBackups ??
-    readBucketDumps(helperPods(change.before, change.surroundings.before));
-  const after = databaseOf(change.after)?.continuousBackups ?? readBucketDumps(writtenHelpers(change));
-  return before?.encryption !== undefined && after !== undefined && after.encryption === undefined
+  const before = encryptionOf(change.before, helperPods(change.before, change.surroundings.before));
+  const isUploaded = backupsOf(change)[1]?.isUploaded;
+  return before !== undefined && isUploaded && encryptionOf(change.after, writtenHelpers(change)) === undefined
     ? ['the encryption of its backups', 'whoever can read the bucket can read the new ones']
     : undefined;
 }

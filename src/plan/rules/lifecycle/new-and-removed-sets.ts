@@ -1,6 +1,5 @@
 /** Sets that only one side has: new ones, removed ones, and those that were renamed. */
 import { deletionDetails, keptObject, waysToKeepNamespace } from './deletion';
-import { isHandedOver } from './moved';
 import type { JsonObject } from '../../../manifest/json';
 import { ruleFor, ruleForRun } from '../rule';
 import { classNameOf } from '../../../manifest/claims';
@@ -56,8 +55,9 @@ function formerOf(applied: Applied, surroundings: Surroundings): Applied | undef
   return pairs.flat().find(({ outcome }) => outcome === 'left');
 }
 
-/** Whether a new set has the row `renamed` for this removed one. */
-export const isRenamed = (removed: Applied, surroundings: Surroundings): boolean =>
+/** Whether a new workload takes the place of this removed one, and has the row about its data. */
+export const isSucceeded = (removed: Applied, surroundings: Surroundings): boolean =>
+  (surroundings.storage.dataOf(removed)?.successor ?? removed) !== removed ||
   (createdAndRemoved(surroundings.results).get(imagesOf(removed.storedAfter)) ?? []).some(
     (set) => set.outcome === 'created' && formerOf(set, surroundings) === removed,
   );
@@ -96,7 +96,6 @@ function withItsPods(set: Subject): string {
 
 export const removedSet = ruleFor(['removed'], (change) => {
   const { before, manifest, applied, surroundings } = change;
-  if (isHandedOver(applied, surroundings)) return undefined;
   const { whenDeletedDelete } = before.problem;
   const fate = surroundings.pruned.deletionOf(applied) ?? surroundings.sync.fateOf(applied)!;
   if (!fate.isDeleted) return keptObject(fate, { effect: 'it runs on', hasData: whenDeletedDelete });

@@ -1,12 +1,11 @@
 /** A database leaves the manifests. Its PVCs may stay, but its clients get no answer. */
 import { isNeeded, unlessDisposable } from './disposable';
-import { isRenamed } from './new-and-removed-sets';
+import { isSucceeded } from './new-and-removed-sets';
 import { readBackups } from '../../../prove/losses/backups';
 import { isDatabase } from '../../../subject/database';
 import { helperPods, serverPods } from '../../../subject/pod-groups';
 import type { Applied } from '../../apply/applied';
 import { runsDatabase } from '../../changes/server-change';
-import type { SetChange } from '../../changes/set-change';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Consequence, Detail } from '../../report';
 import { detail, unlessDeleted } from '../details';
@@ -19,12 +18,15 @@ export function isGivenUp(applied: Applied, { pruned, sync, otherUnits }: Surrou
   return fate.isDeleted || (fate.unless !== undefined && sync.appliers.before !== undefined);
 }
 
-function whatStays({ before, surroundings }: Extract<SetChange, { readonly kind: 'removed' }>): Detail[] {
-  if (!isDatabase(before)) return [];
+function describeLoss(change: Change): Detail[] {
+  const loss = 'the whole database: once its objects are deleted, clients get no answer';
+  if (change.kind !== 'removed' || !isDatabase(change.before)) return [detail('loses', loss)];
+  const { before, surroundings } = change;
   const written = 'the Secrets and ConfigMaps that its pods wrote';
   if (readBackups(serverPods(before), helperPods(before, surroundings.before)) === undefined)
-    return [unlessDeleted(detail('stays', written))];
+    return [detail('loses', loss), unlessDeleted(detail('stays', written))];
   return [
+    detail('loses', `${loss}, and backups end`),
     unlessDeleted(detail('stays', `earlier backups, and ${written}`), 'earlier backups outside of the Namespace'),
   ];
 }
@@ -34,16 +36,10 @@ export function removedDatabase(change: Change, others: readonly Consequence[]):
   if (!isGivenUp(applied, surroundings) || !runsDatabase(applied.before!)) return [];
   const isOwn = change.kind === 'removed' && isDatabase(change.before);
   // The row of the successor, or the row of the lost data, asks for the acceptance.
-  const isReported = surroundings.storage.dataOf(applied)?.successor !== undefined || isRenamed(applied, surroundings);
+  const isReported = isSucceeded(applied, surroundings);
   if (!isOwn && (isReported || others.some(({ fails }) => fails) || !isNeeded(applied.before!, surroundings)))
     return [];
-  const details = [
-    detail(
-      'loses',
-      `the whole database: once its objects are deleted, clients get no answer${isOwn ? ', and backups end' : ''}`,
-    ),
-    ...(change.kind === 'removed' ? whatStays(change) : []),
-  ];
+  const details = describeLoss(change);
   const fails = !isReported && unlessDisposable('protection', details, change).fails;
   return [
     { rule: 'protection', headline: fails ? 'BREAKS' : 'WARNING', fails, details, internal: { summary: 'is removed' } },

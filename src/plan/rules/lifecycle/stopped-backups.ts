@@ -1,18 +1,21 @@
 /** The backups of others end: a CronJob, a schedule of an operator, or the field of a custom resource. */
 import { isGivenUp } from './removed-database';
-import { typed } from '../../../manifest/api/typed';
 import { fieldAt, type JsonObject } from '../../../manifest/json';
 import type { WrittenObject } from '../../../manifest/objects';
 import { apiGroup, isKind } from '../../../manifest/registered';
-import { allContainers, podSpec } from '../../../manifest/workloads';
+import { allContainers, podSpec, claimNames } from '../../../manifest/workloads';
 import { resourceOf } from '../../../operators';
+import { neverRuns } from '../../../prove/losses/backups';
 import { readDatabase } from '../../../subject/database';
 import { databaseName, readTemplate } from '../../../subject/pod-groups';
+import { identityOf } from '../../apply/applied';
 import { isDisposable, hasData } from '../../changes/disposable';
 import type { ObjectChange } from '../../changes/object-change';
 import type { Surroundings } from '../../changes/surroundings';
+import { type ClusterNetwork, clusterNetwork } from '../../references/clients';
+import { usesOf } from '../../references/databases';
 import type { Consequence } from '../../report';
-import { breaks, detail } from '../details';
+import { breaks, detail, warning } from '../details';
 
 const SCHEDULES = [
   'k8s.mariadb.com Backup',
@@ -28,22 +31,20 @@ const NAMED = /backup/i;
 /** These work on backups, and take none. */
 const OTHER_WORK = /clean|prune|restore|verif|check|test|report|monitor/i;
 
+const wordsOf = ({ raw }: WrittenObject): string[] =>
+  allContainers(podSpec(raw)).flatMap(({ image = '', command = [], args = [] }) => [image, ...command, ...args]);
+
+const runsProgram = (cronJob: WrittenObject): boolean => wordsOf(cronJob).some((word) => PROGRAMS.test(word));
+
 function takesBackups(object: WrittenObject): boolean {
   if (!isKind(object, 'CronJob')) return SCHEDULES.includes(`${apiGroup(object)} ${object.kind}`);
   // The rule of a StatefulDatabase judges its own.
   if (databaseName(readTemplate(object)) !== '' || OTHER_WORK.test(object.name)) return false;
-  const words = allContainers(podSpec(object.raw)).flatMap(({ image = '', command = [], args = [] }) => [
-    image,
-    ...command,
-    ...args,
-  ]);
-  return NAMED.test(object.name) || words.some((word) => PROGRAMS.test(word));
+  return NAMED.test(object.name) || runsProgram(object);
 }
 
 const isPaused = ({ kind, raw }: WrittenObject): boolean =>
-  kind === 'CronJob'
-    ? typed(raw, 'CronJob').spec?.suspend === true
-    : ['suspend', 'paused'].some((field) => fieldAt(raw, ['spec', field]) === true);
+  kind === 'CronJob' ? neverRuns(raw) : ['suspend', 'paused'].some((field) => fieldAt(raw, ['spec', field]) === true);
 
 const isRunning = (object: WrittenObject | undefined): boolean =>
   object !== undefined && takesBackups(object) && !isPaused(object);
@@ -54,32 +55,54 @@ const hasBackupField = (resource: JsonObject): boolean =>
       (fieldAt(resource, ['spec', field]) ?? null) !== null && fieldAt(resource, ['spec', field, 'enabled']) !== false,
   ) || JSON.stringify(fieldAt(resource, ['spec', 'plugins']) ?? '').includes('barman');
 
-/** Whether the change brings other backups, as a new name or another program does. */
-function isReplaced({ namespace }: WrittenObject, { results, live }: Surroundings): boolean {
-  const planned = [...live.after.customResources(), ...live.after.mentioning(['CronJob'], namespace, '')];
-  const isNew = ({ kind, namespace: its, name }: WrittenObject) => live.before.find(kind, its, name) === undefined;
-  const own = results.flatMap(({ after }) => (after?.kind === 'StatefulSet' ? after : []));
+/** The databases that a CronJob connects to, and its PVCs. Empty if the manifests do not show them. */
+function sourcesOf(object: WrittenObject, network: ClusterNetwork): string[] {
+  if (!isKind(object, 'CronJob')) return [];
+  const databases = usesOf(object, network).flatMap(({ database }) => (database ? identityOf(database) : []));
+  return databases.length > 0 ? databases : claimNames(podSpec(object.raw));
+}
+
+/** Whether the change brings other backups of the same data, as a new name or another program does. */
+function isReplaced(old: WrittenObject, surroundings: Surroundings): boolean {
+  const { results, live } = surroundings;
+  const isNew = ({ kind, namespace, name }: WrittenObject): boolean =>
+    live.before.find(kind, namespace, name) === undefined;
+  const sources = sourcesOf(old, clusterNetwork('before', surroundings));
+  const mayCover = (object: WrittenObject): boolean => {
+    const its = sourcesOf(object, clusterNetwork('after', surroundings));
+    return its.length === 0 || sources.length === 0 || its.some((source) => sources.includes(source));
+  };
+  const planned = [...live.after.customResources(), ...live.after.mentioning(['CronJob'], old.namespace, '')];
+  const sets = results.flatMap(({ after }) =>
+    after?.kind === 'StatefulSet' && after.namespace === old.namespace ? after : [],
+  );
   return (
-    planned.some((each) => isRunning(each) && isNew(each)) ||
-    own.some((set) => isNew(set) && readDatabase(set.raw)?.continuousBackups)
+    planned.some((each) => isRunning(each) && isNew(each) && mayCover(each)) ||
+    sets.some((set) => isNew(set) && readDatabase(set.raw)?.continuousBackups)
   );
 }
+
+/** The row of the data that go asks for the acceptance. */
+const goesWithItsData = ({ results }: Surroundings): boolean =>
+  results.every(({ outcome }) => outcome === 'left') && results.some(({ before }) => hasData(before!));
 
 export function stoppedBackups({ applied, surroundings }: ObjectChange): Consequence | undefined {
   const { before, after, outcome } = applied;
   if (before === undefined || outcome === 'unchanged' || outcome === 'refused') return undefined;
   const losesField =
     after !== undefined && resourceOf(before) !== undefined && hasBackupField(before.raw) && !hasBackupField(after.raw);
-  const stops = isRunning(before) && (after === undefined ? isGivenUp(applied, surroundings) : isPaused(after));
-  if (!(losesField || stops) || isDisposable(before, surroundings) || isReplaced(before, surroundings))
-    return undefined;
-  // The row of the data that go asks for the acceptance.
-  if (
-    after === undefined &&
-    surroundings.results.every(({ outcome: each }) => each === 'left') &&
-    surroundings.results.some(({ before: old }) => old && hasData(old))
-  )
-    return undefined;
-  const details = [detail('loses', 'the backups that it takes: no later write can be restored from them')];
-  return { ...breaks('protection', details), internal: { summary: 'takes no more backups' } };
+  if (!(losesField || isRunning(before)) || isDisposable(before, surroundings)) return undefined;
+  const stops =
+    after === undefined
+      ? isGivenUp(applied, surroundings) && !goesWithItsData(surroundings)
+      : losesField || isPaused(after);
+  if (stops && !isReplaced(before, surroundings)) {
+    const details = [detail('loses', 'the backups that it takes: no later write can be restored from them')];
+    return { ...breaks('protection', details), internal: { summary: 'takes no more backups' } };
+  }
+  // A script can have the program now.
+  if (after === undefined || !runsProgram(before) || runsProgram(after)) return undefined;
+  return warning('protection', [
+    detail('backups', 'its command no longer names a program that is known to take backups'),
+  ]);
 }

@@ -7,9 +7,10 @@ import { givenParameters } from '../../../prove/rules/given-parameters';
 import { podOf } from '../../../prove/rules/pods';
 import { ownEngineOf } from '../../../subject/database';
 import type { Pods } from '../../../subject/pods';
+import { PERSISTENCE, persistenceOf } from '../../changes/persistence';
 import type { Consequence } from '../../report';
-import { detail, warning } from '../details';
-import { unlessDisposable } from '../lifecycle/disposable';
+import { detail, warning, breaks } from '../details';
+import { unlessDisposable, isNeeded } from '../lifecycle/disposable';
 import { type Rule, ruleFor, serverRule } from '../rule';
 
 /** With these, an acknowledged write or a backup is less safe than it was. */
@@ -17,12 +18,21 @@ const LOSES_DATA: readonly Risk[] = ['corrupts', 'unwritten', 'unsynced', 'unrep
 
 export const harmfulParameters: Rule = (change) =>
   serverRule(['updated', 'unchanged'], ({ before, after, surroundings }) => {
-    const earlier = hazardsOf(before, surroundings.before);
+    const earlier = withDurability(before, surroundings.before);
     const isNew = ({ text, harm }: HarmfulParameter) => !earlier.some((old) => old.text === text && old.harm === harm);
-    const added = hazardsOf(after, surroundings.after).filter(isNew);
+    const added = withDurability(after, surroundings.after).filter(isNew);
     const found = warnOf(added);
     const losesData = added.some(({ risks }) => risks.some((risk) => LOSES_DATA.includes(risk)));
     return losesData ? unlessDisposable('parameters', found!.details, change) : found;
+  })(change);
+
+export const weakerPersistence: Rule = (change) =>
+  serverRule(['updated', 'unchanged'], ({ before, after, surroundings }) => {
+    const [from, to] = [persistenceOf(before, surroundings.before), persistenceOf(after, surroundings.after)];
+    if (from === undefined || to === undefined || PERSISTENCE.indexOf(to) >= PERSISTENCE.indexOf(from))
+      return undefined;
+    if (!isNeeded(change.applied.before!, surroundings)) return undefined;
+    return breaks('parameters', [detail('loses', `durability: so far the server ${from}, and afterwards it ${to}`)]);
   })(change);
 
 export const harmfulFirstParameters = ruleFor(['created'], ({ after, surroundings }) =>
@@ -45,4 +55,18 @@ function hazardsOf(workload: Pods, manifests: Manifests): HarmfulParameter[] {
   return givenParameters(workload, manifests).flatMap(({ product, values }) =>
     findHazards(product, values, { isOwn: false }),
   );
+}
+
+const OF_DURABILITY: readonly Risk[] = ['corrupts', 'unwritten', 'unsynced'];
+
+/** Others may choose such values for a new server without a word. For data that exist, the change is a loss. */
+function withDurability(workload: Pods, manifests: Manifests): HarmfulParameter[] {
+  const found = hazardsOf(workload, manifests);
+  if (ownEngineOf(workload) !== undefined) return found;
+  const further = givenParameters(workload, manifests).flatMap(({ product, values }) =>
+    findHazards(product, values, { isOwn: true }),
+  );
+  const isNew = ({ name, risks }: HarmfulParameter): boolean =>
+    risks.some((risk) => OF_DURABILITY.includes(risk)) && !found.some((each) => each.name === name);
+  return [...found, ...further.filter(isNew)];
 }
