@@ -112,6 +112,16 @@ function readLine(line: string): Stated | undefined {
   return { id, pods, during: OPERATIONS.filter((each) => operations?.includes(compact(each)) ?? true) };
 }
 
+/** The time or the outage, if that alone keeps a line from being a guarantee. */
+export function wrongPartOf(line: string): { readonly part: 'time' | 'outage'; readonly text: string } | undefined {
+  const words = line.slice(0, MOST_CHARACTERS).split(/\s+/).join(' ');
+  const [head, outage] = words.split(/ loss of /i);
+  if (outage === undefined) return undefined;
+  if (readLine(`${head} loss of a node`)) return { part: 'outage', text: outage };
+  const time = head.split(/at most /i)[1]?.split(/ after/i)[0];
+  return time && readLine(words.replace(time, '1 hour')) ? { part: 'time', text: time } : undefined;
+}
+
 export interface StatedLines {
   readonly stated: readonly Stated[];
   readonly unknown: readonly string[];

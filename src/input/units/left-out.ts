@@ -49,6 +49,7 @@ export const notRendered = (unit: Rendered, failure: ProgramFailure, where: Loca
 
 function remedyFor(unit: Rendered, { cause }: ProgramFailure): string {
   if (cause === 'not installed') return `install ${unit.kind === 'chart' ? 'helm' : 'kustomize'}`;
+  if (cause === 'timeout') return 'try again when the machine is less busy';
   if (cause === undefined && unit.kind === 'chart' && unit.unknown !== undefined) {
     return (
       `if the chart needs the values of ${unit.unknown.join(' or ')}, which are not known here,` +

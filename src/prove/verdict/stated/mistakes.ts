@@ -4,7 +4,14 @@ import type { Diagnostic } from '../../../manifest/diagnostic';
 import { annotationOf } from '../../../manifest/metadata';
 import type { Manifests, WrittenObject } from '../../../manifest/objects';
 import { meansGuarantees, ownKeysIn } from '../../../manifest/own-keys';
-import { MOST_STATED_LINES, STATED_LINES, statedBy, swallowedIn, UNKNOWN_STATED } from '../../../manifest/stated';
+import {
+  MOST_STATED_LINES,
+  STATED_LINES,
+  statedBy,
+  swallowedIn,
+  UNKNOWN_STATED,
+  wrongPartOf,
+} from '../../../manifest/stated';
 import type { Subject } from '../../../subject';
 import { servicesSelecting } from '../../../subject/surroundings';
 
@@ -22,10 +29,20 @@ export function mistakesIn(subject: Subject, manifests: Manifests): Mistake[] {
   ];
 }
 
+function adviseWrongPart(line: string): string | undefined {
+  const wrong = wrongPartOf(line);
+  if (wrong === undefined) return undefined;
+  return wrong.part === 'time'
+    ? `instead of "${wrong.text}", write a whole number and one unit, such as "90 minutes", of at most a year`
+    : `instead of "${wrong.text}", write "a node" or "a zone", or for "loses" also "a volume" or "the cluster"`;
+}
+
 const unknownLine = (line: string): Mistake => ({
   ...UNCHECKED,
   message: `the annotation ${GUARANTEES_ANNOTATION} has a line that is no guarantee: ${line.slice(0, 100)}`,
-  advice: `write one of these on each line: ${Object.values(STATED_LINES).join('; ')}. After "at least N ready", you can add "during update, scale-down, drain". T is a time such as "5 minutes". X is "a node" or "a zone", and for "loses" also "a volume" or "the cluster"`,
+  advice:
+    adviseWrongPart(line) ??
+    `write one of these on each line: ${Object.values(STATED_LINES).join('; ')}. After "at least N ready", you can add "during update, scale-down, drain". T is a time such as "5 minutes". X is "a node" or "a zone", and for "loses" also "a volume" or "the cluster"`,
 });
 
 const tooMany = (): Mistake => ({
