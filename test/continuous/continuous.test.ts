@@ -178,7 +178,7 @@ test.each<[string, Props, Props]>([
 ])('plan says: %s', (sentence, before, after) => {
   const plan = planFor(before, after);
   expect(planText(plan).replace(/\s+/g, ' ')).toContain(sentence);
-  expect(plan.exitCode).toBe(0);
+  expect(plan.exitCode).toBe(sentence.endsWith('all lost') ? 1 : 0);
 });
 
 test.each<[string, Props, Props]>([

@@ -40,13 +40,18 @@ function manifests({ engine: descriptor, name, row, isOption }: Edited, value: u
   }
 }
 
+/** These ask whether an edit is meant. They say nothing about its effect on the servers. */
+const ONLY_TO_ACCEPT = ['losses', 'parameters', 'protection'];
+
 export function outcome(old: string | undefined, written: string | undefined): string {
   if (old === undefined || written === undefined) return '-';
   const [before, after] = [old, written].map((text) => JSON.stringify(withoutProperties(objectsIn(text))));
   if (before === after) return 'nothing';
   const { sets, objects } = planOf(old, written);
   const all = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences);
-  const rules = all.filter(({ fails }) => fails).map(({ rule }) => `\`${rule}\``);
+  const rules = all
+    .filter(({ rule, fails }) => fails && !ONLY_TO_ACCEPT.includes(rule))
+    .map(({ rule }) => `\`${rule}\``);
   if (rules.length > 0) return rules[0];
   if (sets.some(({ rollout, deleted = [] }) => rollout && deleted.length > 0)) return 'rolls';
   return all.some(({ details }) => details.some(({ label }) => label === 'to apply')) ? 'next restart' : 'live';

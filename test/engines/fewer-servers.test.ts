@@ -39,7 +39,7 @@ test.each([
   ['etcd', 5, 3],
 ])('%s goes from %d to %d in one merge, without a restart', (name, from, to) => {
   const { consequences } = setPlanOf(manifests(name, from), manifests(name, to));
-  expect(consequences.filter(({ fails }) => fails)).toEqual([]);
+  expect(consequences.flatMap(({ rule, fails }) => (fails ? rule : []))).toEqual(['protection']);
   const labels = consequences.flatMap(({ details }) => details.map(({ label }) => label));
   expect(labels).toContain('members');
   expect(labels).not.toContain('to apply');

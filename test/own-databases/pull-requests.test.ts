@@ -13,12 +13,13 @@ const BEFORE = manifestsOf(PRODUCTION);
 const planFor = (from: string, to: string, options = {}) =>
   planOf(BEFORE, manifestsOf(changed(PRODUCTION, from, to)), options);
 const CHECK = 'Check before you merge:';
+const STOP = 'Do not merge yet:';
 
 test.each([
   ['replicas: 3 -> 5', 'replicas: 3', 'replicas: 5', '1 database is scaled'],
-  ['replicas: 3 -> 2', 'replicas: 3', 'replicas: 2', `${CHECK} orders loses 1 standby`],
-  ['replicas: 3 -> 1', 'replicas: 3', 'replicas: 1', `${CHECK} orders loses failover and 2 standbys`],
-  ['replicas: 3 -> 0', 'replicas: 3', 'replicas: 0', `${CHECK} orders stops`],
+  ['replicas: 3 -> 2', 'replicas: 3', 'replicas: 2', `${STOP} orders loses 1 standby`],
+  ['replicas: 3 -> 1', 'replicas: 3', 'replicas: 1', `${STOP} orders loses failover and 2 standbys`],
+  ['replicas: 3 -> 0', 'replicas: 3', 'replicas: 0', `${STOP} orders stops`],
   ['shop.extensions: + citext', "'shop')", "'shop', { extensions: ['citext'] })", '1 database changes'],
   ['addDatabase: + blog', 'const shop', "orders.addDatabase('blog'); const shop", '1 database changes'],
   ['shop.roles: + report (read-only)', 'const api', "shop.addReader('report'); const api", '1 database changes'],
@@ -49,10 +50,10 @@ test.each([
     '1 database changes',
   ],
   ['backups.retention: 14 days -> 30 days', 'days(14)', 'days(30)', '1 database changes'],
-  ['backups: toBucket -> not set', 'backups:', '// backups:', `${CHECK} orders loses its backups`],
-  ['addCertificate() removed', 'orders.addCertificate();', '', `${CHECK} orders loses TLS`],
-  ['addAlerts() removed', 'orders.addAlerts', '//', '1 database changes'],
-  ['the database is removed', PRODUCTION, '', `${CHECK} orders is removed`],
+  ['backups: toBucket -> not set', 'backups:', '// backups:', `${STOP} orders loses its backups`],
+  ['addCertificate() removed', 'orders.addCertificate();', '', `${STOP} orders loses TLS`],
+  ['addAlerts() removed', 'orders.addAlerts', '//', `${CHECK} orders loses its alerts`],
+  ['the database is removed', PRODUCTION, '', `${STOP} orders is removed`],
 ])('%s', (changes, from, to, heading) => {
   const plan = planFor(from, to);
   const rows = affectedBy(plan).filter(({ name }) => name !== 'api');

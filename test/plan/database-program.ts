@@ -15,7 +15,7 @@ export function program(props: Props = {}, { library = present, isConnected = tr
   const database = new library.StatefulDatabase(chart, 'db', { ...usual, ...props });
   const api = new kplus.Deployment(chart, 'api', { metadata: { name: 'api' }, containers: [{ image: 'shop:42' }] });
   if (isConnected) database.addDatabase('shop', shop).connect(api);
-  return textOf(Testing.synth(chart));
+  return `${textOf(Testing.synth(chart))}\n`;
 }
 
 export function planned(before: string, after: string): { exitCode: number; lines: string[]; commands: string[] } {

@@ -57,10 +57,10 @@ test.each<[string, Props | undefined, Props, RegExp]>([
   ['a new import', undefined, FROM_SERVER, /from the server in the Secret old.*stop the writes/],
   ['an import for a running database', {}, FROM_SERVER, /WARNING.*only if the database is empty/],
   ['an import that stays', FROM_SERVER, { ...FROM_SERVER, ...to() }, NO_WARNING],
-])('plan passes, and explains %s', (_, before, after, expected) => {
+])('plan explains %s', (name, before, after, expected) => {
   const plan = planOf(before ? yaml(before) : '', yaml(after));
   expect(planText(plan).replace(/\s+/g, ' ')).toMatch(expected);
-  expect(plan.exitCode).toBe(0);
+  expect(plan.exitCode).toBe(name === 'removed backups' ? 1 : 0);
 });
 
 test('the move to a bucket fails if it also deletes the claim with the dumps', () => {

@@ -131,7 +131,7 @@ describe('a certificate', () => {
     const [added, removed] = switches({ engine: Engine.postgresql({ version: '17', ...FAILOVER }) });
     expect(added.filter((row) => !row.startsWith('ROLLS'))).toEqual([expect.stringMatching(/^CHANGES db clients: /)]);
     expect(removed).toEqual([
-      expect.stringMatching(/^WARNING db loses: TLS/),
+      expect.stringMatching(/^BREAKS db loses: TLS/),
       expect.stringMatching(/^ROLLS/),
       expect.stringMatching(/^ROLLS db caution: .* the last standby/),
     ]);

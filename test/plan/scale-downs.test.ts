@@ -39,7 +39,7 @@ describe('members', () => {
 
   test('of a StatefulDatabase are known', () =>
     expect(answer(shop(), shop({ props: { replicas: 2 } }))).toMatch(
-      /^(?!.*not known).*loses 1 standby.*leave by themselves.*Exit 0/i,
+      /^(?!.*not known).*loses 1 standby.*leave by themselves.*--accept db\/protection=/i,
     ));
 });
 

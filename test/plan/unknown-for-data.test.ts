@@ -71,10 +71,13 @@ test('RabbitMQ in a Deployment finds its data only with a fixed host name', () =
   expect([isLost(old), isLost(edited(old, [inPod('hostname: mq')]))]).toEqual([true, false]);
 });
 
-test('Redis forgets its snapshot when the append-only file is turned on, and not when it is turned off', () => {
+test('Redis forgets its snapshot when the append-only file is turned on, and keeps less when it is turned off', () => {
   const off = server('redis:7.4.1', '/data');
   const on = edited(off, [inContainer('args: [--appendonly, "yes"]')]);
-  expect([planOf(off, on).exitCode, planOf(on, off).exitCode]).toEqual([1, 0]);
+  const rules = [planOf(off, on), planOf(on, off)].map((plan) =>
+    plan.sets[0].consequences.flatMap(({ rule, fails }) => (fails ? rule : [])),
+  );
+  expect(rules).toEqual([['engine-setting'], ['parameters']]);
 });
 
 const CHOWN = inPod(

@@ -182,10 +182,10 @@ test('the manual has the line of each guarantee', () => {
   for (const guarantee of guarantees) expect(page).toContain(`| \`${guarantee.text}\` |`);
 });
 
-test('plan warns of a row that gets worse, although nothing is stated', () => {
+test('plan fails for a row that gets worse, although nothing is stated', () => {
   const [before, after] = [[postgresql(), SPREAD], [postgresql()]].map((props) => textOf(database(props)));
   const consequences = affectedBy(planOf(before, after)).flatMap((each) => each.consequences);
-  expect(consequences).toContainEqual(expect.objectContaining({ rule: 'losses', headline: 'WARNING', fails: false }));
+  expect(consequences).toContainEqual(expect.objectContaining({ rule: 'losses', headline: 'BREAKS', fails: true }));
 });
 
 test.each<[schedule: string, hours: number, timeZone?: string]>([

@@ -235,11 +235,11 @@ test('each format has it, and the run passes', () => {
   expect(proveView(report).sections[0].table!.rows).toHaveLength(5);
 });
 
-test('plan shows a removed backup and passes, and is silent about an added one', () => {
+test('plan shows a removed backup and fails, and is silent about an added one', () => {
   const protectedInput = readProvable(database('valkey', {}, UPLOADED)).input;
   const plainInput = readProvable(database('valkey')).input;
   const removal = plan(protectedInput, plainInput);
-  expect(removal.exitCode).toBe(0);
+  expect(removal.exitCode).toBe(1);
   expect(planText(removal)).toContain('if the cluster is lost: writes lost since backup -> all lost');
   expect(planText(plan(plainInput, protectedInput))).not.toContain('worse');
 });

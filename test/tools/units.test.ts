@@ -111,7 +111,7 @@ describe('a claim that moves to another unit', () => {
   const move = (tool: Applier['tool']): string => answer([unit([claim()], [], by(tool)), unit([], [claim()], flux())]);
 
   test('is deleted by Helm', () => expect(move('Flux HelmRelease')).toMatch(LOSS));
-  test('is at risk under Flux', () => expect(move('Flux Kustomization')).toContain('Exit 0: 1 object may lose data'));
+  test('is at risk under Flux', () => expect(move('Flux Kustomization')).toContain('--accept data/moved'));
 });
 
 describe('objects of other units', () => {

@@ -123,10 +123,6 @@ const RULES: readonly Rule[] = [
   secondWriter,
   takenClaim,
   otherDatabase,
-  lostProtection,
-  becomesDisposable,
-  objectRule(stoppedBackups),
-  lostWatch,
   statedGuarantees,
   changedGuards,
   objectRule(changedPolicy),
@@ -154,6 +150,12 @@ const RULES: readonly Rule[] = [
   newPublications,
   fileOwner,
   failover,
+
+  // The protection of data.
+  lostProtection,
+  becomesDisposable,
+  objectRule(stoppedBackups),
+  lostWatch,
 
   // Pods that do not start, or that nobody reaches.
   lostItems,
@@ -199,7 +201,6 @@ const RULES: readonly Rule[] = [
   // Settings, and the objects around the pods.
   claimPolicy,
   changedGrowth,
-  losses,
   withoutBackups,
   continuousBackups,
   dumps,
@@ -241,6 +242,7 @@ const applyRules = (rules: readonly Rule[], change: Change): Consequence[] =>
 /** These come last, and add what no rule above has said more exactly. */
 const GENERAL_RULES = [
   removedDatabase,
+  losses,
   leftClaims,
   unusedClaims,
   otherUser,

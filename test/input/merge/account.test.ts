@@ -108,9 +108,9 @@ describe('every changed file is accounted for', () => {
   test('without --fetch, one line counts the releases and names the flag', () => {
     merge({ ...FLUX, 'apps/wiki/notes.yaml': release('1.0.0') }, { 'apps/wiki/notes.yaml': release('2.0.0') });
     expect(plan()).toMatchObject({
-      exitCode: 0,
+      exitCode: 3,
       statuses: { 'apps/wiki/notes.yaml': 'not checked' },
-      text: 'Not checked: 1 release was not opened without --fetch: HelmRelease notes. Exit 0: the effects of what is not checked are not known. ',
+      text: 'Not checked: 1 release was not opened without --fetch: HelmRelease notes. Exit 3: inconclusive: add --fetch to open what has changed. ',
     });
   });
 
@@ -317,7 +317,7 @@ describe('Argo CD', () => {
       { 'argocd/blog.yaml': yaml(application('blog', spec)) },
     );
     expect(plan()).toMatchObject({
-      exitCode: 0,
+      exitCode: 3,
       rows: [],
       statuses: { 'argocd/blog.yaml': 'not checked' },
       text: expect.stringContaining(words),

@@ -45,7 +45,8 @@ export const lostProtection = ruleFor(['updated', 'unchanged'], (change): Conseq
 
 /** The data stay as safe, but nobody learns when they no longer are. */
 export const lostWatch = ruleFor(['updated', 'unchanged'], (change) => {
-  const lost = isDatabase(change.before) ? findLost(change, [lostVerification, lostAlerts]) : [];
+  const lost =
+    isDatabase(change.before) && change.after.replicas > 0 ? findLost(change, [lostVerification, lostAlerts]) : [];
   return lost.length === 0 ? undefined : { ...warning('protection', []), ...describe(lost) };
 });
 
