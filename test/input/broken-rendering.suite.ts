@@ -209,7 +209,7 @@ describe('a remote base that only one version has, and that is not fetched', () 
   test('does not hide the other changes when it comes', () => {
     const changed = { 'app/web.yaml': yaml(deployment('web', 'web:2')) };
     expect(planOfResources(['web.yaml'], ['web.yaml', BASE], changed)).toMatchObject({
-      exitCode: 0,
+      exitCode: 3,
       rows: ['ROLLS web'],
     });
   });

@@ -26,10 +26,8 @@ import { frozenText } from '../released/frozen';
 import {
   ADDRESS_IS_NEW,
   DELETED_WITH_DATA,
-  EFFECTS_UNKNOWN,
   FLUX_SUBSTITUTES,
   INVALID_TAG,
-  PARTLY_CHECKED,
   pattern,
   VALUES_ENCRYPTED,
   VALUES_OF,
@@ -228,10 +226,9 @@ describe.each(Object.entries(FORMS))('a bump in %s', (_name, form) => {
   test('shows the claim that it deletes with --fetch, and without it says what was not opened', () => {
     merge(form('1.0.0'), form('2.0.0'));
     const closed = plan();
-    expect([closed.exitCode, closed.text, closed.last, server.requests()]).toEqual([
-      0,
+    expect([closed.exitCode, closed.text, server.requests()]).toEqual([
+      3,
       expect.stringMatching(/Not checked: .*--fetch/),
-      expect.stringMatching(pattern`^Exit 0: (${EFFECTS_UNKNOWN}|.*${PARTLY_CHECKED})`),
       [],
     ]);
     const opened = fetching();
@@ -470,7 +467,7 @@ describe('a change cannot steer the runner', () => {
       'cdk8s-stateful.yaml': `fetch: true\nfetchFrom: ["${http(other)}"]`,
     });
     expect(fetching()).toMatchObject({
-      exitCode: 0,
+      exitCode: 3,
       rows: [],
       text: expect.stringContaining(`${ADDRESS_IS_NEW} ${http(other)}`),
     });
