@@ -29,6 +29,16 @@ export const GROWTH_REFUSALS: readonly Refusal[] = [
   },
   {
     ...NOT_GROWING,
+    id: 'growth-infeasible',
+    problem: 'The PVC $claim cannot grow, because its storage refuses even $wanted.',
+    steps: [
+      {
+        text: 'Lift the limit of the storage, or move the data to another class. The events of the PVC name the limit.',
+      },
+    ],
+  },
+  {
+    ...NOT_GROWING,
     id: 'growth-at-limit',
     problem: 'Two thirds of the PVC $claim are used, and it has reached its limit of $limit.',
     steps: [{ text: 'Raise maxStorage, which restarts no pod, or delete data.' }],

@@ -16,6 +16,8 @@ interface Round {
   readonly share?: number;
   readonly peers?: readonly [name: string, request: string, capacity: string][];
   readonly limits?: { storage?: string; maxStorage?: string };
+  /** The size that the storage has refused. */
+  readonly infeasible?: string;
   /** The code and the message with which the API server refuses a size. */
   readonly refusal?: [number, string];
 }
@@ -39,6 +41,11 @@ esac`;
 function roundOf(shell: string[], round: Round): string {
   const { request = '10Gi', capacity = request, room = 9.8 * GIB, share = 0.1, peers = [], limits, refusal } = round;
   const own = claimOf('data-db-0', request, capacity);
+  if (round.infeasible)
+    Object.assign(own.status, {
+      allocatedResources: { storage: round.infeasible },
+      allocatedResourceStatuses: { storage: 'ControllerResizeInfeasible' },
+    });
   const used = Math.floor(room * share);
   const files = {
     'bin/curl': `#!/bin/sh\n${CURL}`,
@@ -89,6 +96,10 @@ describe.each([[['dash']], [['bash', '--posix']]])('in %j', (shell) => {
     ['the limit', { ...FULL, limits: { maxStorage: '10Gi' } }, 'growth-at-limit'],
     ['a limit below the size', { limits: { maxStorage: '5Gi' } }, 'fine'],
     ['a step that is under way', { ...FULL, request: '20Gi', capacity: '10Gi' }, 'fine'],
+    ['a step that the storage refuses', { request: '20Gi', capacity: '10Gi', infeasible: '20Gi' }, '15Gi fine'],
+    ['a refused step of odd size', { request: '15Gi', capacity: '10Gi', infeasible: '15Gi' }, '12Gi fine'],
+    ['a lower request that is not tried yet', { request: '15Gi', capacity: '10Gi', infeasible: '20Gi' }, 'fine'],
+    ['the least step that is refused', { request: '11Gi', capacity: '10Gi', infeasible: '11Gi' }, 'growth-infeasible'],
     ['a step that gave no room', { ...FULL, request: '20Gi' }, 'growth-not-resized'],
     ['a folder of a large disk', { ...FULL, room: 500 * GIB }, 'growth-not-measured'],
     ['a capacity that the cloud has rounded up', { ...FULL, capacity: '50Gi', room: 49 * GIB }, '100Gi fine'],

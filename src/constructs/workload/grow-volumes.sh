@@ -87,6 +87,24 @@ report() {
   reported=$refusal reported_at=$(date +%s)
 }
 
+# The storage has refused the present request for good. That status stays until the resizer has tried another one.
+is_infeasible() {
+  case $(field "$own" status.allocatedResourceStatuses.storage) in ControllerResizeInfeasible | ControllerResizeFailed) ;; *) return 1 ;; esac
+  [ "$(field "$own" status.allocatedResources.storage | kibibytes)" = "$requested" ]
+}
+
+# Asks for half of the refused step, in whole GiB. A request has to stay above the capacity.
+halve_step() {
+  half=$(((capacity + requested) / 2 / 1048576 * 1048576))
+  if [ "$half" -le "$capacity" ]; then
+    wanted=$(quantity "$requested") is_refused=true
+    refuse growth-infeasible
+  elif request "$half"; then
+    is_growing=true
+    echo "The storage has refused that size, so the PVC $claim grows only to $wanted."
+  fi
+}
+
 # One round for one volume. Sets `is_growing` while the PVC waits for a larger size.
 tend() {
   claim=${EXISTING_CLAIM:-$volume-$POD_NAME} is_growing='' is_refused='' is_due='' has_answer=true
@@ -113,6 +131,8 @@ tend() {
 
   if [ "$most" = 0 ]; then
     is_refused=true; refuse growth-without-limit
+  elif [ "$capacity" -lt "$requested" ] && is_infeasible; then
+    halve_step
   elif [ "$capacity" -lt "$requested" ]; then
     # A further request would add to a step that the cloud has not taken yet (topolvm/pvc-autoresizer#296).
     is_growing=true
