@@ -33,6 +33,29 @@ export const ACCOUNT_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Remove that obstacle, such as a quota. The pod tries again.' }],
   },
   {
+    id: 'login-refused',
+    problem: 'The login $user does not work in the database $reason',
+    steps: [
+      {
+        text: 'If somebody has changed its password by hand, or has locked it or let it expire, wait two minutes: the servers set it back.',
+      },
+      { text: 'Otherwise, the log of the servers says why. Do not change the Secret of the login.' },
+    ],
+    keepsServing: true,
+    summary: 'cannot log in',
+  },
+  {
+    id: 'writes-refused',
+    problem: 'The login $user cannot write to the database $reason',
+    steps: [
+      {
+        text: 'Unless somebody has stopped the writes on purpose, remove that cause. No restart of a server is needed.',
+      },
+    ],
+    keepsServing: true,
+    summary: 'cannot write',
+  },
+  {
     id: 'password-missing',
     problem: 'The role $user needs the key $source_field in the Secret $source.',
     steps: [{ text: 'That Secret is not generated: create it, or add the key.' }],

@@ -45,6 +45,17 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Apply the ClusterRole and its binding, and let this pod reach the API server.' }],
   },
   {
+    id: 'rights-missing',
+    problem:
+      'The API server forbids a request that Patroni needs, so the Role or the RoleBinding $scope is missing or changed.',
+    steps: [
+      {
+        text: 'Apply the manifests again, and restart no other server until then. If only the RoleBinding is missing:',
+        command: 'kubectl create rolebinding $scope --role=$scope --serviceaccount=$account',
+      },
+    ],
+  },
+  {
     id: 'node-without-zone',
     problem: 'The node $NODE_NAME has no label $zone_label, so the server does not know its zone.',
     steps: [{ text: 'Label the node, or leave zones out.' }],

@@ -38,7 +38,8 @@ const CAUSES = {
   'an edit during a recovery': 'failover-during-recovery postgresql-not-standalone backup-before-restore',
   'a value that only the server can judge': 'parameter-rejected server-not-started',
   'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
-  'a subscriber, or a statement of an administrator': 'slot-behind slot-lost parameter-overridden session-blocks',
+  'a subscriber, or a statement of an administrator':
+    'slot-behind slot-lost parameter-overridden session-blocks login-refused writes-refused',
   'the content of a Secret': 'certificate-unusable',
   'an earlier merge': 'failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
@@ -54,9 +55,9 @@ const CAUSES = {
   'the content of an image or a Secret':
     'patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken entry-missing',
   'the storage, or the data that fill it': `growth-class growth-quota growth-refused growth-at-limit growth-not-resized
-    growth-not-measured growth-without-limit`,
+    growth-not-measured growth-without-limit growth-infeasible`,
   'the nodes or the API server': `pod-without-zone node-not-read node-without-zone record-not-written secret-not-read
-    secret-answer-unknown secret-not-written record-missing`,
+    secret-answer-unknown secret-not-written record-missing rights-missing`,
 };
 
 function planFor(before: Props & { engine: DatabaseEngine }, edit: Props) {

@@ -86,7 +86,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     requireFreeNames(this);
   }
 
-  /** Adds the container that tries each login, once. Without support, the Secret of a login is written untried. */
+  /** Adds the container that tries each login, unless it is there. Without support, the Secret of a login is written untried. */
   public checkLogins(support: AccountSupport | undefined): void {
     const [copier] = this.containers;
     if (this.has(CHECK)) return;
@@ -96,7 +96,13 @@ export class AccountsDeployment extends kplus.AbstractPod {
     }
     const { command, environment, image = this.serverImage, mounts } = support.check;
     this.filesOfEngine = support.files;
-    this.add({ name: CHECK, image, command, envVariables: environment, volumeMounts: mounts });
+    // check-logins.sh keeps a refusal in this file while a login fails.
+    const readiness = kplus.Probe.fromCommand(['sh', '-c', `! cat ${LOGINS}/refusal 2> /dev/null`], {
+      periodSeconds: Duration.seconds(10),
+      timeoutSeconds: Duration.seconds(10),
+      failureThreshold: 2,
+    });
+    this.add({ name: CHECK, image, command, envVariables: environment, volumeMounts: mounts, readiness });
   }
 
   /**

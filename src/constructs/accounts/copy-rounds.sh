@@ -19,6 +19,8 @@ copy_passwords() {
     changes=$(printf '%s\n' "$changes" "$key $value")
     if [ -n "$user" ]; then logins=$(printf '%s\n' "$logins" "$key $value" "$(text_field "user.$key" "$user")"); fi
   done < /accounts/sources
+  # Each change of this Secret makes the servers apply the accounts. That repairs a login which was changed by hand.
+  if [ -s /logins/refused-at ]; then changes=$(printf '%s\n' "$changes" "refused-at $(encode < /logins/refused-at)"); fi
   write_secret "$SECRET" "$copies" "$changes" "$copies"
   is_refused=$pending
   # The pooler has to forget a revoked login, so its Secret keeps no other keys.
@@ -72,7 +74,7 @@ while true; do
     watch_secrets "$names" >> /logins/events 2>&1 &
     copied='' watched=$names age=0
   fi
-  present=$(cat /logins/events /accounts/sources "$token_folder"/login.* 2> /dev/null | cksum)
+  present=$(cat /logins/events /logins/refused-at /accounts/sources "$token_folder"/login.* 2> /dev/null | cksum)
   if [ "$present" != "$copied" ]; then
     # In the background, so that `set -e` holds within it.
     copy_passwords &

@@ -20,9 +20,10 @@ text() { printf "'%s'" "${1//$single/$single$single}"; }
 
 # set_password USER PASSWORD [CREATE]. A password that works stays: setting it empties the server's cache of logins.
 set_password() {
-  # At the socket, MariaDB would take root for root@localhost, and log a denied access.
+  # MariaDB refuses only the statements of an expired login. At the socket, it would take root for root@localhost, and
+  # log a denied access.
   if [ "$client $1" != 'mariadb root' ] &&
-    MYSQL_PWD=$2 "$client" --no-defaults -S /run/mysqld/mysqld.sock "--user=$1" -e '' 2> /dev/null; then return; fi
+    MYSQL_PWD=$2 "$client" --no-defaults -S /run/mysqld/mysqld.sock "--user=$1" -e 'DO 1' 2> /dev/null; then return; fi
   if [ -z "$2" ]; then fail "The user $1" 'its password is empty.'; return; fi
   by=$(text "$2")
   # MariaDB keeps statements verbatim for absent servers, so send it a hash. MySQL rewrites statements with passwords:

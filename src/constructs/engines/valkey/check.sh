@@ -26,4 +26,20 @@ log_in() {
   # A Sentinel also accepts a login that waits for a restore.
   if [ "${SERVICE#*:}" != 6379 ] && [ -z "$has_server" ]; then echo 'No server answers.'; return 1; fi
 }
+
+# With `xx`, the command writes nothing, because that key does not exist. With Sentinel, one server has to accept it.
+try_writing() {
+  case $SERVICE in *:6379) servers=$SERVICE ;; *) servers=$PEERS ;; esac
+  refused=
+  for peer in $servers; do
+    case $peer in *:6379) answer=$(ask "$peer" set "$database:cdk8s-stateful-absent" 1 xx) || true ;; *) continue ;; esac
+    case $answer in
+      '') return 0 ;;
+      OOM* | MISCONF* | NOREPLICAS*) refused="$peer: $answer" ;;
+      READONLY*) refused=${refused:-$peer: $answer} ;;
+    esac
+  done
+  echo "$refused"
+  [ -z "$refused" ]
+}
 check_logins

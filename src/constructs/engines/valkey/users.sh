@@ -24,8 +24,20 @@ changed_rules() {
     { if ($0 in applied) print $1, "resetpass", hash; else print rule }'
 }
 
+# forget_closed_users PORT. A user that somebody has deleted or switched off gets all of its rules again.
+forget_closed_users() {
+  if [ -z "${applied_rules:-}" ]; then return 0; fi
+  listed=$(send_command 127.0.0.1 "$1" acl list) || true
+  case $listed in *'user default '*) ;; *) return 0 ;; esac
+  applied_rules=$(printf '%s\n' "$listed" - "$applied_rules" | awk '
+    $0 == "-" { is_after = 1; next }
+    !is_after { if ($3 == "on") is_on[$2] = 1; next }
+    $1 in is_on')
+}
+
 # apply_users PORT. The password of the start stays valid beside a new one: the exporter and clients still have it.
 apply_users() {
+  forget_closed_users "$1"
   latest=$(read_password) wanted_rules=$(acl_rules)
   answers=$({
     changed_rules "${applied_rules:-}" "$wanted_rules" | sed 's/^/acl setuser /'

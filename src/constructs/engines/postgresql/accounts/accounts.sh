@@ -34,7 +34,7 @@ state() {
   sed -n 's/ = .*/ = /p' $files | grep -iFf - "${PGDATA:-}/postgresql.auto.conf"
   sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
     (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting), ${FURTHER_STATE:-0},
-    (SELECT sum(hashtext(concat(oid, rolreplication, rolconnlimit))) FROM pg_roles),
+    (SELECT sum(hashtext(concat(oid, rolreplication, rolconnlimit, rolcanlogin, rolvaliduntil))) FROM pg_roles),
     shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
 }
 
@@ -57,6 +57,8 @@ apply_on_server() {
 SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter']) n WHERE to_regrole(n) IS NULL \gexec
 ALTER ROLE postgres PASSWORD :'password';
 ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
+SELECT format('ALTER ROLE %I VALID UNTIL ''infinity''', rolname) FROM pg_roles
+WHERE rolname IN ('postgres', 'replicator') AND rolvaliduntil < 'infinity' \gexec
 GRANT pg_monitor TO replicator, exporter;
 SELECT format('ALTER ROLE %I SET %I FROM CURRENT', rolname, name) FROM pg_roles, pg_settings
 WHERE rolname IN ('replicator', 'exporter') AND name NOT IN (SELECT option_name FROM pg_options_to_table(rolconfig))

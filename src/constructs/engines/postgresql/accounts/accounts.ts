@@ -6,6 +6,7 @@ import { script } from '../../../scripts/script';
 import { values } from '../../../workload/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { POSTGRESQL_NAMING } from '../databases';
+import { PostgresqlOptions } from '../options';
 import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE, SLOT_REPORT_FILE } from '../paths';
 
 /** The script that applies the accounts in the pod of a server. */
@@ -16,7 +17,12 @@ export const accountsScript = (): string =>
     slot_report_file: SLOT_REPORT_FILE,
   });
 
-export function postgresqlAccounts({ name }: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+export function postgresqlAccounts(
+  { name }: StatefulWorkload,
+  request: DatabaseRequest,
+  { parameters = {} }: PostgresqlOptions,
+): AccountSupport {
+  const isReadOnly = /^(?:on|t|y|1)/i.test(parameters.default_transaction_read_only ?? '');
   return {
     naming: POSTGRESQL_NAMING,
     access: Object.values(Access),
@@ -37,6 +43,7 @@ export function postgresqlAccounts({ name }: StatefulWorkload, request: Database
         PGPORT: String(PORT),
         PGCONNECT_TIMEOUT: '5',
         PGCLIENTENCODING: 'UTF8',
+        ...(isReadOnly ? { IS_READ_ONLY: 'yes' } : {}),
         ...(request.tls ? { PGSSLMODE: 'require' } : {}),
       }),
     },

@@ -4,7 +4,7 @@
 # administrator may have revoked privileges since.
 # The column with the locale of ICU differs between releases, so it is read from JSON.
 #
-# Variables: those of libpq.
+# Variables: those of libpq, and IS_READ_ONLY (set if the program's own parameters make transactions read-only).
 
 set -eu
 #include ../../../toolkit/logins/check-logins.sh
@@ -49,5 +49,32 @@ SQL
   ) || return 1
   echo "$lacks"
   [ -z "$lacks" ]
+}
+
+# The limit of a role is for its application, which may well use all of it.
+log_in_again() {
+  answer=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password timeout 20 psql -X -q -w -c '' 2>&1) && return
+  echo "${answer:-no answer}"
+  case $answer in *'too many connections for role'*) ;; *) return 1 ;; esac
+}
+
+# A real write would make an idle database archive WAL. A login sees the waits of its own sessions.
+try_writing() {
+  role=$(declared login | while IFS=$tab read -r name its_role _; do if [ "$name" = "$user" ]; then echo "$its_role"; fi; done)
+  obstacle=$(PGOPTIONS='-c statement_timeout=10s -c search_path=pg_catalog -c role=none -c default_transaction_isolation=read\ committed' \
+    PGUSER=$user PGDATABASE=$database PGPASSWORD=$password timeout 20 psql -X -A -t -q -w \
+    -v role="$role" -v declared="${IS_READ_ONLY:-}" 2> /dev/null <<'SQL'
+SELECT 'The server is a standby.' WHERE pg_is_in_recovery()
+UNION ALL SELECT format('Its transactions are read-only. This ends that: ALTER %s RESET %s%s', CASE source
+  WHEN 'database' THEN format('DATABASE %I', current_database()) WHEN 'user' THEN format('ROLE %I', :'role')
+  WHEN 'database user' THEN format('ROLE %I IN DATABASE %I', :'role', current_database())
+  WHEN 'global' THEN 'ROLE ALL' ELSE 'SYSTEM' END, name, CASE source WHEN 'configuration file' THEN '; SELECT pg_reload_conf()' END)
+FROM pg_settings WHERE name = 'default_transaction_read_only' AND setting = 'on' AND :'declared' = ''
+UNION ALL SELECT 'Its commits wait for a synchronous standby that does not answer.'
+WHERE EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query_start < now() - interval '10s');
+SQL
+  ) || true
+  echo "$obstacle"
+  [ -z "$obstacle" ]
 }
 check_logins

@@ -18,6 +18,12 @@ SELECT concat(CASE WHEN NOT coalesce(rolconfig && ARRAY['role=' || role, 'cdk8s_
   format('ALTER ROLE %1$I SET role = %2$L; ALTER ROLE %1$I SET cdk8s_stateful.member = on', login, role))
 FROM logins JOIN pg_roles ON rolname = login WHERE login <> role \gexec
 
+-- An end of the validity, or a limit of no connections, would lock a declared login out.
+SELECT format('ALTER ROLE %I VALID UNTIL ''infinity''', login)
+FROM logins JOIN pg_roles ON rolname = login WHERE rolvaliduntil < 'infinity' \gexec
+SELECT DISTINCT format('ALTER ROLE %I CONNECTION LIMIT -1', rolname)
+FROM logins JOIN pg_roles ON rolname IN (login, role) WHERE rolconnlimit = 0 \gexec
+
 #include role-settings.sql
 #include role-attributes.sql
 

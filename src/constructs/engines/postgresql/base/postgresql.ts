@@ -193,7 +193,7 @@ export abstract class Postgresql extends BuiltInEngine {
   }
 
   public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    return postgresqlAccounts(workload, request);
+    return postgresqlAccounts(workload, request, this.options);
   }
 
   private logins(workload: StatefulWorkload, { restore, generatedCredentials, tls }: DatabaseRequest): Logins {

@@ -14,7 +14,7 @@
 # Values: SIZES_FILE, SLOT_LIMIT_FILE, PEER_TIMEOUT, REFUSAL_ANNOTATION, BACKUP_STATE_ANNOTATION, DECLARED_FILE,
 # ACCEPTED_FILE, and those of the included files.
 
-import contextlib, hashlib, logging, shutil, signal, socket
+import base64, contextlib, hashlib, logging, shutil, signal, socket
 
 #include store.py
 #include follow-primary.py
@@ -329,6 +329,22 @@ def set_parameters(assignments):
         parameters = shared if name in shared else settings['postgresql']['parameters']
         parameters[name] = value
 
+def prepare():
+    # PID 1 ignores SIGTERM unless it has a handler.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    set_parameters(sys.argv[2:])
+    try:
+        prepare_data()
+        set_reloadable_parameters()
+        share_settings()
+        write_settings()
+    except urllib.error.HTTPError as error:
+        if error.code != 403:
+            raise
+        claims = json.loads(base64.urlsafe_b64decode((ACCOUNT / 'token').read_text().split('.')[1] + '=='))
+        refuse('rights-missing', scope=SCOPE, account=claims['sub'].split(':', 2)[2])
+        sys.exit(1)
+
 if sys.argv[1] == 'lead':
     unlabel()
     record_release()
@@ -345,10 +361,4 @@ elif sys.argv[1] == 'backups':
 elif sys.argv[1] == 'update':
     update(int(sys.argv[2]))
 else:
-    # PID 1 ignores SIGTERM unless it has a handler.
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    set_parameters(sys.argv[2:])
-    prepare_data()
-    set_reloadable_parameters()
-    share_settings()
-    write_settings()
+    prepare()
