@@ -37,6 +37,7 @@ const FOREIGN = [
   'password authentication failed',
   'remaining connection slots',
   'too many clients',
+  'Unable to connect',
   'updates to statefulset spec',
 ];
 

@@ -13,7 +13,7 @@ import { withUnmentioned } from './gaps/unmentioned';
 import type { Clock } from './live/clock';
 import { hasTemplate, withCompleteSets } from './live/complete';
 import { objectKey } from './live/events';
-import { isUsualRefusal } from './live/forbidden';
+import { isUsualError, failedListsIn } from './live/failed-lists';
 import { asksForPromises } from './live/listing';
 import type { LiveObjects } from './live/objects';
 import { liveObjectsOf } from './live/objects';
@@ -21,7 +21,7 @@ import type { PastedLine } from './live/pasted-line';
 import { liveSetOf } from './live/set';
 import { withSketches } from './live/sketches';
 import { nodeStatus } from './live/status';
-import { otherWorkloads, type Workload } from './live/workload';
+import { otherWorkloads, type Workload, workloadOf } from './live/workload';
 import { answersTo } from './messages';
 import { messagesInStatuses } from './messages/statuses';
 import { withRefusals } from './messages/script-refusals';
@@ -38,17 +38,21 @@ import {
 import { setDiagnosis } from './sets/diagnosis';
 import { applyNextManifests } from './sets/next-manifests';
 import { withAvailability } from './workloads/availability';
+import { stoppedRuns } from './workloads/cron-jobs';
 import { withDataLoss } from './workloads/deleted-claims';
 import { withDeletedSet } from './workloads/deleted-set';
 import { workloadDiagnosis } from './workloads/diagnosis';
+import { withHeldDrain } from './workloads/drain';
 import { withWaitingFirstPod } from './workloads/first-pod';
+import { withMissingRights } from './workloads/missing-rights';
 import { withMissingServices } from './workloads/missing-services';
 import { withOutdatedCrashes } from './workloads/outdated-crashes';
 import { withPausedPatroni } from './workloads/paused-patroni';
+import { withRefusedLogins } from './workloads/refused-logins';
 import { withRuleFindings } from './workloads/rule-findings';
 import { withUrgentUpdate } from './workloads/urgent-update';
 import { withGrownClaims, withSmallClaims } from './workloads/volume-sizes';
-import { withFailedGrowth } from './workloads/growth';
+import { idleClaimsInTrouble, withFailedGrowth, withPendingMounts } from './workloads/growth';
 import { withKills } from './workloads/kills';
 import { withMissingPods } from './workloads/missing-pods';
 import { withOrderGuard } from './workloads/order-guard';
@@ -112,10 +116,14 @@ function diagnoseMasked(
   { then, clock, explorer = EXPLORER, ...options }: DiagnoseOptions,
 ): Diagnosis {
   const { kubernetes, diagnostics } = whereOf({ ...versionOfNodes(input, options), ...options });
-  const given = withCompleteSets(withSketches(input.manifests), kubernetes);
-  const changed = then && applyNextManifests(given, then, kubernetes);
   const { takenAt, lines: messages = [], unread: otherLines = [] } = input;
   const lines = [...messages, ...otherLines];
+  // After a failed list of pods, their events would stand for them. Most are about faults that are over.
+  const lacksPods =
+    !input.manifests.others.some((other) => isKind(other, 'Pod')) &&
+    failedListsIn(lines).some(({ resource = 'pods' }) => resource === 'pods');
+  const given = withCompleteSets(lacksPods ? input.manifests : withSketches(input.manifests), kubernetes);
+  const changed = then && applyNextManifests(given, then, kubernetes);
   const live = liveObjectsOf(changed?.manifests ?? given, {
     kubernetes,
     clock,
@@ -146,8 +154,9 @@ function diagnoseMasked(
     };
   });
   const quoted = all.flatMap(({ evidence }) => evidence);
-  const unread = unquotedLines(otherLines, quoted).filter((line) => !isUsualRefusal(line));
-  const said = [...unquotedLines(messages, quoted), ...messagesInStatuses(live)];
+  const isOpen = (line: PastedLine): boolean => diagnosed.length === 0 || !isUsualError(line);
+  const unread = unquotedLines(otherLines, quoted).filter(isOpen);
+  const said = [...unquotedLines(messages, quoted).filter(isOpen), ...messagesInStatuses(live)];
   const answers = answersTo(said, new Set(diagnosed.map(({ found }) => found.state)));
   const rest = unexplained(
     live,
@@ -200,6 +209,10 @@ const AMENDMENTS: readonly Amendment[] = [
   withStaleTokens,
   withStaleLock,
   withFailedGrowth,
+  withPendingMounts,
+  withHeldDrain,
+  withRefusedLogins,
+  withMissingRights,
   withDeletedSet,
   withKills,
   withDataLoss,
@@ -211,17 +224,25 @@ function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes, otherOutputs: Ot
     .filter(({ raw }) => hasTemplate(raw))
     .map((set) => liveSetOf(set, live, kubernetes));
   const modelled = new Set(sets.flatMap(({ object, workload }) => [object, ...workload.pods]));
-  return [
+  const others = otherWorkloads(live, modelled);
+  const standsAlone = others.some(({ kind }) => kind === 'PersistentVolumeClaim');
+  const idle = standsAlone ? [] : idleClaimsInTrouble(live).map((claim) => workloadOf(live, claim, claim.at(), []));
+  const cronJobs = live.ofKind('CronJob').flatMap((cronJob) => {
+    const found = stoppedRuns(live, cronJob);
+    return found === undefined ? [] : { workload: workloadOf(live, cronJob, cronJob.at(), []), found };
+  });
+  const all = [
     ...sets.map((set) => ({
       workload: set.workload,
       found: setDiagnosis(set) ?? workloadDiagnosis(live, set.workload),
     })),
-    ...otherWorkloads(live, modelled).map((workload) => ({ workload, found: workloadDiagnosis(live, workload) })),
+    ...[...others, ...idle].map((workload) => ({ workload, found: workloadDiagnosis(live, workload) })),
   ].map(({ workload, found }) => {
     let amended = found;
     for (const amend of AMENDMENTS) amended = amend(live, workload, amended, otherOutputs);
     return { workload, found: amended };
   });
+  return [...all, ...cronJobs];
 }
 
 /** By default, the version of the first node. */

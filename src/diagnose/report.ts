@@ -87,7 +87,7 @@ export interface SetDiagnosis {
   };
 }
 
-/** A Deployment, DaemonSet, Job or single pod, or the subject of a pasted message. Its future is not explored. */
+/** A Deployment, DaemonSet, Job or single pod, a CronJob or PVC in trouble, or the subject of a pasted message. Its future is not explored. */
 export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof' | 'promises'> {
   readonly kind: string;
   /** The name of the `StatefulDatabase` that wrote it, if the input has that set. */

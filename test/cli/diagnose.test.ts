@@ -127,7 +127,7 @@ test('input without a workload is a usage error, with the right command', () => 
     '',
     'No resources found in shop namespace.\n',
   ]) {
-    expect(from(text)).toMatchObject({ error: expect.stringMatching(/^error: .* kubectl get all,pvc,/), exitCode: 2 });
+    expect(from(text)).toMatchObject({ error: expect.stringMatching(/^error: .* kubectl get po,svc,/), exitCode: 2 });
   }
   expect(from('{').out).toContain('Sets: none.  Exit 2');
 });
@@ -143,7 +143,7 @@ test('a pipe is from now, and a file that shows no time may be old', () => {
 test('a manifest is refused because it is not a live object, with the right command', () => {
   const { error, exitCode } = runCli(['diagnose', write('db.yaml', SET)]);
   expect(error).toMatch(
-    /^error: StatefulSet db in .*db\.yaml is a manifest, .*: give the output of kubectl get all,pvc,/,
+    /^error: StatefulSet db in .*db\.yaml is a manifest, .*: give the output of kubectl get po,svc,/,
   );
   expect(exitCode).toBe(2);
 });

@@ -14,9 +14,22 @@ import { synthesized } from '../docs/program';
 import { pause } from '../nodes/processes';
 
 const PIPED = ' | npx --no cdk8s-stateful diagnose';
-const GET = snippet('how-to/unstick-a-rollout', 'kubectl get all', { [PIPED]: '' }).trim();
+const GET = snippet('how-to/unstick-a-rollout', 'kubectl get po,', { [PIPED]: '' }).trim();
 const [ORDER, PROTECTION, ZONE] = ['the order guard', 'deletion protection', 'survives the loss of a zone'];
 const READY = 'at least 2 ready during update, scale-down, drain';
+
+/** Flux puts its kinds into the category `all`. */
+const KIND_OF_FLUX = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: 'kustomizations.kustomize.toolkit.fluxcd.io' },
+  spec: {
+    group: 'kustomize.toolkit.fluxcd.io',
+    scope: 'Namespaced',
+    names: { kind: 'Kustomization', plural: 'kustomizations', categories: ['all'] },
+    versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+  },
+};
 
 let bench: Bench;
 beforeAll(async () => {
@@ -157,6 +170,14 @@ test('a user who may not list the policies or the nodes gets an answer', async (
 
 test('the account of the scheduled job sees all promises', async () => {
   await bench.type(snippet('how-to/check-promises', 'permissions'));
+  await bench.apply(JSON.stringify(KIND_OF_FLUX));
+  await bench.type(`kubectl wait crd/${KIND_OF_FLUX.metadata.name} --for=condition=Established`);
+  const asAccount = '-n shop --as=system:serviceaccount:shop:diagnose';
+  await until('refused for Flux', async () =>
+    (
+      await bench.output(`kubectl api-resources > /dev/null; kubectl get all ${asAccount} 2>&1 || true`, '', 60)
+    ).includes('kustomizations'),
+  );
   const diagnosis = await diagnose('shop', '--as=system:serviceaccount:shop:diagnose');
   expect([diagnosis.exitCode, verdictsOf(diagnosis)]).toEqual([0, verdictsOf(await diagnose('shop'))]);
 }, 400_000);

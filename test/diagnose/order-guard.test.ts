@@ -40,3 +40,16 @@ test('the guard is not blamed in an update of ready pods, or in a scale-down to 
   expect(diagnosed(ready, UPDATE)).toEqual(diagnosed(ready, UPDATE, false));
   expect(diagnosed(BROKEN, { spec: { replicas: 0 } }).namesGuard).toBe(false);
 });
+
+test('a pod that only waits for a cordoned node is not deleted', () => {
+  const message = '0/3 nodes are available: 3 node(s) were unschedulable.';
+  const own: any = pod(0);
+  const conditions = [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }];
+  const pending = { ...own, spec: { ...own.spec, nodeName: undefined }, status: { phase: 'Pending', conditions } };
+  const nodes = [0, 1, 2].map((ordinal) => ({ ...node(ordinal), spec: { unschedulable: true } }));
+  expect(diagnosed([pending, pod(1), pod(2)], { ...UPDATE, nodes })).toEqual({
+    state: 'STUCK',
+    namesGuard: true,
+    last: expect.stringContaining('uncordon'),
+  });
+});

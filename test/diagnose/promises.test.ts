@@ -163,7 +163,7 @@ describe('a part of the objects', () => {
     );
     expect([exitCode, workloads[0].steps[0].command]).toEqual([
       3,
-      expect.stringMatching(/^kubectl get all,.*,events,cm -o yaml$/),
+      expect.stringMatching(/^kubectl get po,.*,events,cm -o yaml$/),
     ]);
   });
 });

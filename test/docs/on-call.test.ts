@@ -22,7 +22,7 @@ test('the sections have the alerts of the source, as the table of the page lists
 
 test('each alert has the first command of the page, and the address that the user sets', () => {
   const rules = rulesWith('https://wiki.example.com/on-call');
-  const command = snippet('how-to/on-call', 'kubectl get all', { ' 2>&1': ' -n shop 2>&1' }).trim();
+  const command = snippet('how-to/on-call', 'kubectl get po,', { ' 2>&1': ' -n shop 2>&1' }).trim();
   for (const { annotations } of rules) expect(annotations.description).toContain(command);
   expect(rules.find(({ alert }) => alert === 'DatabasePoolerDown').annotations.runbook_url).toBe(
     'https://wiki.example.com/on-call#a-pod-or-a-rollout-is-stuck',

@@ -48,7 +48,7 @@ test.concurrent(
     await cluster.type(`cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; echo key | tee AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
     ${snippet('how-to/run-a-database', 'kubectl create secret')}`);
     const live = await cluster.type(
-      snippet('how-to/unstick-a-rollout', 'kubectl get all', { ' | npx --no cdk8s-stateful diagnose': '' }),
+      snippet('how-to/unstick-a-rollout', 'kubectl get po,', { ' | npx --no cdk8s-stateful diagnose': '' }),
     );
     const { out, error } = runCli(['diagnose'], CORE, { stdin: () => Buffer.from(live), now: () => Date.now() / 1000 });
     expect({ error, isStuck: out.includes('STUCK') }).toEqual({ error: '', isStuck: false });

@@ -67,6 +67,43 @@ test('Queries hang, and the commands of the page end the session', async () => {
   expect(await apiRuns('DELETE FROM items WHERE id < 0')).toBe(true);
 });
 
+const asSuperuser = (sql: string) =>
+  site.cluster.type(`kubectl exec orders-0 -c postgresql -- psql -U postgres -c "${sql}"`);
+
+test.each(["VALID UNTIL '2020-01-01'", 'NOLOGIN', 'CONNECTION LIMIT 0'])('the servers take back %s', async (change) => {
+  await asSuperuser(`ALTER ROLE shop ${change}`);
+  await site.cluster.until('the application logs in', () => apiRuns('SELECT'));
+  const open =
+    "SELECT rolcanlogin AND rolconnlimit < 0 AND rolvaliduntil IS DISTINCT FROM '2020-01-01' FROM pg_roles WHERE rolname = 'shop'";
+  expect(await asSuperuser(open)).toMatch(/^ t$/m);
+});
+
+test('a password that was changed by hand is named, and set back', async () => {
+  await asSuperuser("ALTER ROLE shop PASSWORD 'by hand'");
+  await site.cluster.until('the application logs in', () => apiRuns('SELECT'));
+  expect(await site.cluster.type('kubectl logs deployment/orders-accounts -c check')).toContain('(login-refused)');
+  await untilWell(site);
+});
+
+test('the application may not connect to its database', async () => {
+  await asSuperuser('ALTER DATABASE shop ALLOW_CONNECTIONS false');
+  await typeAll(site, commandsOf(await untilDiagnosis(site, 'login-refused', names('login-refused'))));
+  await asSuperuser('ALTER DATABASE shop ALLOW_CONNECTIONS true');
+  await untilWell(site);
+});
+
+test.each(['DATABASE shop', 'ROLE shop', 'SYSTEM'])('ALTER %s makes transactions read-only', async (place) => {
+  await asSuperuser(`ALTER ${place} SET default_transaction_read_only = on`);
+  await asSuperuser('SELECT pg_reload_conf()');
+  // The kubelet soon sends few events of a pod, so the log is the sure place.
+  await untilDiagnosis(site, 'all is well', ({ sets: [{ state }] }) => state === 'STUCK');
+  if (place.startsWith('DATABASE')) await untilDiagnosis(site, 'writes-refused', names('writes-refused'));
+  const log = await site.cluster.type('kubectl logs deployment/orders-accounts -c check');
+  const statements = log.match(/ALTER .*/g)!.at(-1)!;
+  for (const statement of statements.split('; ')) await asSuperuser(statement);
+  await untilWell(site);
+});
+
 test('somebody has edited the selector of the Service', async () => {
   await site.cluster.type(`kubectl patch service orders-read-write -p '{"spec":{"selector":{"tier":"database"}}}'`);
   await site.cluster.until('writes fail', async () => !(await apiRuns('SELECT')));

@@ -2,6 +2,7 @@
 import { typeAll, untilAdvised, untilDiagnosis, untilWell } from './diagnosed';
 import { application, createSite, deploy, edited, EXAMPLE, expectNextWrite, rolesOf } from './production';
 import { Store } from '../continuous/store';
+import { diagnosisOfText } from '../diagnose/live';
 import { commandsOf, verdictsOf } from '../diagnose/promised';
 import { untilAnswer } from '../engines/postgresql/waits';
 import { Fixture } from '../fixture/fixture';
@@ -101,6 +102,38 @@ test('the headless Service is deleted', async () => {
   await site.cluster.delete(other);
   await rolesOf(site);
   await untilWell(site);
+});
+
+test('the RoleBinding is deleted, and then a standby restarts', async () => {
+  const { other } = await rolesOf(site);
+  await type('kubectl delete rolebinding orders');
+  await typeAll(site, await untilAdvised(site, 'role-binding-deleted', /create rolebinding/));
+  await untilWell(site);
+
+  await type(`kubectl delete rolebinding orders && kubectl delete pod ${other}`);
+  // Without the Roles in its input, diagnose has only the refusal of the new pod.
+  let commands: string[] = [];
+  await site.cluster.until('the new pod names the RoleBinding', async () => {
+    commands = commandsOf(diagnosisOfText(await type('kubectl get sts,pods -o json')));
+    return commands.some((each) => each.includes('create rolebinding'));
+  });
+  await typeAll(site, commands);
+  await rolesOf(site);
+  await untilWell(site);
+});
+
+test('the PersistentVolume of a standby is gone', async () => {
+  const { other } = await rolesOf(site);
+  const lost = await volumeOf(other);
+  await type(
+    `kubectl delete pv ${lost} --wait=false && kubectl patch pv ${lost} -p '{"metadata":{"finalizers":null}}'`,
+  );
+  await type(
+    `kubectl wait pvc/data-${other} --for=jsonpath={.status.phase}=Lost --timeout=2m && kubectl delete pod ${other}`,
+  );
+  await typeAll(site, await untilAdvised(site, 'standby-claim-lost', /delete pvc/));
+  await rolesOf(site);
+  expect(await volumeOf(other)).not.toBe(lost);
 });
 
 test('a standby cannot start, because its data are damaged', async () => {

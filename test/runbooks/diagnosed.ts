@@ -7,7 +7,7 @@ import { snippet } from '../docs/manual';
 import type { Fixture } from '../fixture/fixture';
 import { pause } from '../nodes/processes';
 
-const GET = snippet('how-to/on-call', 'kubectl get all', { ' | npx --no cdk8s-stateful diagnose': '' });
+const GET = snippet('how-to/on-call', 'kubectl get po,', { ' | npx --no cdk8s-stateful diagnose': '' });
 
 async function diagnose({ cluster }: Fixture): Promise<{ diagnosis: Diagnosis; text: string }> {
   const input = Buffer.from(await cluster.type(GET));

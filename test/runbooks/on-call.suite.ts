@@ -82,7 +82,7 @@ async function timed(repair: string, steps: () => Promise<unknown>): Promise<voi
 
 /** Types the page's first command, until it finds a fault and names this object or id. */
 function untilDiagnosed(name: string): Promise<void> {
-  const get = snippet('how-to/on-call', 'kubectl get all', { ' | npx --no cdk8s-stateful diagnose': '' });
+  const get = snippet('how-to/on-call', 'kubectl get po,', { ' | npx --no cdk8s-stateful diagnose': '' });
   return until(`diagnose names ${name}`, async () => {
     const live = Buffer.from(await site.cluster.type(get));
     const { exitCode, out } = runCli(['diagnose'], CORE, { stdin: () => live, now: () => Date.now() / 1000 });

@@ -2,6 +2,7 @@
 import { readOnlyStep, manualRemedy, rebindStep, retainSteps, withRetry } from './advice';
 import type { Cause, CauseRule, Explained, PodContext, Remedy } from './cause';
 import { isLate, quoted } from './cause';
+import { orNewVolume } from './new-volume';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import { NO_PROVISIONER } from '../../environment/profile';
 import { typed } from '../../manifest/api/typed';
@@ -206,7 +207,7 @@ export const lostVolume: CauseRule<PodContext> = (context) => {
     which: `whose PVC ${name} has lost its volume`,
     evidence: [{ object: `PersistentVolumeClaim ${name}`, reason: 'Lost', message: `volume ${volume}` }],
   } as const;
-  if (found === undefined) return { ...known, ...withoutVolume(volume) };
+  if (found === undefined) return { ...known, ...withoutVolume(context, volume) };
   if (holder !== name || uid === '') {
     return {
       ...known,
@@ -226,9 +227,10 @@ export const lostVolume: CauseRule<PodContext> = (context) => {
   };
 };
 
-export const withoutVolume = (volume: string): Pick<Cause, 'why' | 'remedy'> => ({
+export const withoutVolume = (context: PodContext, volume: string): Pick<Cause, 'why' | 'remedy'> => ({
   why: 'the PersistentVolume is gone, but its disk may still exist: do not delete the PVC before you know',
-  remedy: manualRemedy(
+  remedy: orNewVolume(
+    context,
     `create the PersistentVolume ${volume} again, under that name, for the same disk or one from a backup, ` +
       'with the reclaim policy Retain and without a claimRef; the PVC then binds again',
   ),

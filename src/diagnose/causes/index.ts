@@ -3,6 +3,7 @@ import type { Cause, CauseRule, PodContext } from './cause';
 import { firstAnswer } from './cause';
 import { keptClaim, lostVolume, protectedOldClaim, unbound } from './claims';
 import { crashes } from './crashes';
+import { keptOpen } from './kept-open';
 import { initContainer } from './long-init';
 import { notCreated } from './not-created';
 import { serverAwaitsRestore } from './continuous-restore';
@@ -43,6 +44,7 @@ const RULES: readonly CauseRule[] = [
   images,
   notCreated,
   crashes,
+  keptOpen,
   unknownState,
   migrationAwaitsRestore,
   migrationBesideBackup,

@@ -4,17 +4,18 @@ import type { PodContext, Remedy } from './cause';
 import type { Sentence } from '../../manifest/diagnostic';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
-import { requestedSize, sizeChange } from '../../manifest/claims';
+import { requestedSize } from '../../manifest/claims';
 import { RELEASE } from '../../manifest/guards/names';
 import { listsClaim, markersIn } from '../../manifest/guards/recognize';
 import { objectName } from '../../manifest/metadata';
+import { bytesIn } from '../../manifest/quantity';
 import { claimTemplates } from '../../manifest/workloads';
 import { readForm } from '../../prove/losses/forms';
 import { declaredSet } from '../live/declared';
 import { listsAll } from '../live/listing';
 import type { LiveObjects } from '../live/objects';
 import { isServerSet } from '../live/own-pods';
-import { volumesOfPod } from '../live/storage';
+import { volumesOfPod, grantedSize } from '../live/storage';
 import type { Place } from '../../environment/outages/ground';
 import { hasPatroni, isPatroniPrimary } from '../live/patroni';
 import { isReady } from '../live/pod';
@@ -52,8 +53,8 @@ function regrowSteps(live: LiveObjects, workload: Workload, pod: string): Step[]
   return claimTemplates(workload.object ?? {}).flatMap((template) => {
     const name = `${objectName(template)}-${pod}`;
     const claim = live.find('PersistentVolumeClaim', name, workload.namespace);
-    if (claim === undefined || sizeChange(template, claim) <= 0n) return [];
-    const [first, present] = [requestedSize(template), requestedSize(claim)];
+    if (claim === undefined || bytesIn(grantedSize(claim)) <= bytesIn(requestedSize(template))) return [];
+    const [first, present] = [requestedSize(template), grantedSize(claim)];
     return {
       words: `the new PVC ${name} has only ${first}: once it is bound, apply the manifests again, or grow it to ${present}`,
     };

@@ -138,7 +138,7 @@ function preemption({ live, workload: { namespace }, name }: ExistingPod): Evide
 const claimAnswer: Explanation = (context, message) => {
   if (UNBOUND.test(message)) return unexplainedClaim(context);
   const lost = LOST.exec(message)?.[1];
-  if (lost !== undefined) return { which: `whose PVC has lost its volume ${lost}`, ...withoutVolume(lost) };
+  if (lost !== undefined) return { which: `whose PVC has lost its volume ${lost}`, ...withoutVolume(context, lost) };
   const [, claim, state] = NO_CLAIM.exec(message) ?? [];
   if (claim === undefined) return undefined;
   return {

@@ -8,6 +8,7 @@ import { asksForPromises, listsSets } from '../live/listing';
 import { isTerminating, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { isReady, nodeNameOf, podPhase, revisionOfPod } from '../live/pod';
+import { commonStatus } from '../live/status';
 import type { Workload } from '../live/workload';
 import type { Findings, Missing, SetDiagnosis, WorkloadDiagnosis } from '../report';
 
@@ -95,7 +96,9 @@ export const listAllCommand = (namespace: string): string =>
 
 /** One command for each namespace. Settled workloads need no more objects. */
 export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): Missing[] {
-  const open = diagnosed.filter(({ found }) => found.state !== 'SETTLED');
+  const isAboutPods = ({ workload: { kind, object } }: Diagnosed): boolean =>
+    kind !== 'CronJob' && !(kind === 'PersistentVolumeClaim' && commonStatus(object).phase === 'Bound');
+  const open = diagnosed.filter((each) => each.found.state !== 'SETTLED' && isAboutPods(each));
   return [...Map.groupBy(open, ({ workload }) => workload.namespace)].flatMap(([namespace, here]) => {
     if (here.some(({ workload }) => workload.isSketch)) {
       const assumed = 'nothing else is wrong; tables and messages show neither specs nor volumes';

@@ -1,7 +1,7 @@
 /** All objects of the input, indexed. */
 import type { Clock, Present } from './clock';
 import { presentOf } from './clock';
-import { forbiddenResource } from './forbidden';
+import { type FailedList, failedListsIn } from './failed-lists';
 import type { PastedLine } from './pasted-line';
 import { type Kubernetes, kubernetesOf } from '../../environment/kubernetes';
 import type { JsonObject } from '../../manifest/json';
@@ -21,8 +21,8 @@ export interface LiveObjects extends Present {
   /** The objects that `--then` has created or changed. Events and statuses are older than they are. */
   readonly applied: readonly AppliedObject[];
   readonly kubernetes: Kubernetes;
-  /** The resources, such as `nodes`, of which kubectl has said that the user may not list them. */
-  readonly forbidden: readonly string[];
+  /** The lists for which kubectl has printed an error. */
+  readonly failedLists: readonly FailedList[];
 }
 
 export interface AppliedObject extends Pick<WrittenObject, 'kind' | 'name' | 'namespace'> {
@@ -64,7 +64,7 @@ export function liveObjectsOf(
     logOf: (pod, namespace) => logs.get(`${namespace} ${pod}`) ?? [],
     applied,
     kubernetes,
-    forbidden: lines.flatMap((line) => forbiddenResource(line) ?? []),
+    failedLists: failedListsIn(lines),
   };
 }
 

@@ -4,14 +4,22 @@ import { type ClusterNode, readVolume, type Volume } from '../../environment';
 import { matchesTerms } from '../../environment/placement/node-selection';
 import { typed } from '../../manifest/api/typed';
 import type { NodeSelectorTerm } from '../../manifest/api/types';
-import { claimSpec, volumeSpec } from '../../manifest/claims';
+import { claimSpec, volumeSpec, requestedSize } from '../../manifest/claims';
 import { isObject, type JsonObject } from '../../manifest/json';
 import { labelsOf, objectName } from '../../manifest/metadata';
+import { bytesIn } from '../../manifest/quantity';
 import type { PodContext } from '../causes/cause';
 
 /** Only those that the input has. */
 export const claimsOfPod = ({ live, workload, claims }: PodContext): JsonObject[] =>
   claims.map((name) => live.find('PersistentVolumeClaim', name, workload.namespace)).filter(isObject);
+
+/** The request of a PVC, as far as the storage has granted it. A cloud may give more than was asked for. */
+export function grantedSize(claim: JsonObject): string {
+  const capacity = typed(claim, 'PersistentVolumeClaim').status?.capacity?.storage;
+  const request = requestedSize(claim);
+  return capacity !== undefined && bytesIn(capacity) < bytesIn(request) ? String(capacity) : request;
+}
 
 export const volumeNameOf = (claim: JsonObject): string => claimSpec(claim).volumeName ?? '';
 

@@ -20,7 +20,7 @@ import type { Findings } from '../report';
 import { SYMPTOMS } from '../workloads/in-front';
 import { isFirstStart } from '../live/first-start';
 
-interface RefusingPod {
+export interface RefusingPod {
   readonly context: ExistingPod;
   readonly container: LiveContainer;
   readonly refusal: Refusal;
@@ -152,7 +152,7 @@ function hasOwnFault(context: ExistingPod): boolean {
   return cause !== undefined && cause.movesUntil === undefined && !SYMPTOMS.includes(cause.id);
 }
 
-function findRefusals(context: ExistingPod): RefusingPod[] {
+export function findRefusals(context: ExistingPod): RefusingPod[] {
   if (isTerminating(context.pod)) return [];
   const annotated = refusalInAnnotation(context);
   if (annotated !== undefined) return [annotated];

@@ -4,21 +4,19 @@ import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { BACKUP_STATE_ANNOTATION, REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import { typed } from '../../manifest/api/typed';
-import { objectOrEmpty } from '../../manifest/json';
 import { annotationOf, objectName } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import type { LastCopy } from '../../prove/losses/last-copy';
 import { readRefusal } from '../../refusals/read';
 import { databaseOf } from '../../subject/database';
-import { databaseOfTask } from '../../subject/database/parts';
 import { helperPods } from '../../subject/pod-groups';
 import { readOnlyStep } from '../causes/advice';
 import { PATIENCE } from '../live/clock';
-import { createdAt, ownersOf } from '../live/metadata';
+import { lastSuccess } from '../live/cron-runs';
 import { isPatroniPrimary } from '../live/patroni';
 import { isReady } from '../live/pod';
-import { conditionOf } from '../live/status';
-import { durationText, secondsIn } from '../live/time';
+import { durationText } from '../live/time';
+import { resumeStep, runNowStep } from '../workloads/cron-jobs';
 
 /** @param seconds the time of writes that may be lost */
 export function backupCheck(set: Promiser, copy: LastCopy, seconds: number): Check {
@@ -31,62 +29,20 @@ export function backupCheck(set: Promiser, copy: LastCopy, seconds: number): Che
 const cronJobOf = ({ subject, manifests }: Promiser, wanted: string): WrittenObject | undefined =>
   helperPods(subject, manifests).find(({ role, written }) => role === wanted && written.kind === 'CronJob')?.written;
 
-/** The time of the last run that succeeded. A dump has the data of its beginning, and a CronJob keeps only the end. */
-function lastSuccess({ live, subject }: Promiser, cronJob: WrittenObject, role: string): number {
-  const isOwn = ({ raw }: WrittenObject): boolean =>
-    databaseOfTask(raw, role) === subject.name ||
-    ownersOf(raw).some(({ kind, name }) => kind === 'CronJob' && name === cronJob.name);
-  const begins = live
-    .ofKind('Job', subject.namespace)
-    .filter((job) => isOwn(job) && conditionOf(job.raw, 'Complete')?.status === 'True')
-    .map(({ raw }) => ({
-      begin: timeIn(raw.status, 'startTime') || createdAt(raw),
-      end: timeIn(raw.status, 'completionTime'),
-    }));
-  const recorded = timeIn(cronJob.raw.status, 'lastSuccessfulTime');
-  const isOfDeletedJob = !begins.some(({ end }) => end >= recorded);
-  const scheduledAt = timeIn(cronJob.raw.status, 'lastScheduleTime');
-  const ofRecord = isOfDeletedJob ? [scheduledAt <= recorded ? scheduledAt : recorded] : [];
-  return Math.max(...[...begins.map(({ begin }) => begin), ...ofRecord].filter(Number.isFinite));
-}
-
-function timeIn(status: WrittenObject['raw'][string], field: string): number {
-  const time = objectOrEmpty(status)[field];
-  return secondsIn(typeof time === 'string' ? time : '');
-}
-
-function runSteps({ live, subject }: Promiser, { name }: WrittenObject): Step[] {
-  // The manual names its Job `-now`, and a failed Job keeps its name.
-  const isFree = (job: string): boolean => live.find('Job', job, subject.namespace) === undefined;
-  let job = `${name}-now`;
-  for (let count = 2; !isFree(job); count++) job = `${name}-now-${count}`;
-  const commands = [
-    kubectl(subject, ['create', 'job', `--from=cronjob/${name}`, job]),
-    kubectl(subject, ['wait', `job/${job}`, '--for=condition=Complete', '--timeout=24h']),
-  ];
-  return [{ commands, cost: 'if the Job fails, the wait does not end: stop it, and run diagnose again' }];
-}
-
 function scheduled(set: Promiser, role: string, seconds: number): Check {
   const cronJob = cronJobOf(set, role);
   if (cronJob === undefined) return lacks('CronJobs');
-  const last = lastSuccess(set, cronJob, role);
-  if (!Number.isFinite(last)) return broken(`no run of CronJob ${cronJob.name} has succeeded`, runSteps(set, cronJob));
+  const last = lastSuccess(set.live, cronJob);
+  if (!Number.isFinite(last))
+    return broken(`no run of CronJob ${cronJob.name} has succeeded`, [runNowStep(set.live, cronJob)]);
   const words = `the last good run of CronJob ${cronJob.name} is ${durationText(set.live.now - last)} old`;
-  return set.live.now - last > seconds ? broken(words, runSteps(set, cronJob)) : holds(words);
+  return set.live.now - last > seconds ? broken(words, [runNowStep(set.live, cronJob)]) : holds(words);
 }
 
 export function resumeSteps(set: Promiser): Step[] {
   const cronJob = cronJobOf(set, 'backup');
   if (cronJob === undefined || typed(cronJob.raw, 'CronJob').spec?.suspend !== true) return [];
-  const patch = ['patch', 'cronjob', cronJob.name, '--type=merge', '-p', '{"spec":{"suspend":false}}'];
-  return [
-    {
-      first: 'make sure that nobody has suspended it on purpose',
-      commands: [kubectl(cronJob, patch)],
-      cost: 'the backups run again',
-    },
-  ];
+  return [resumeStep(cronJob)];
 }
 
 /** The primary renews its report each minute, in watch-member.sh. */

@@ -1,4 +1,4 @@
-/** Sets that match their spec, although an update, a larger volume or a drain is still due. */
+/** Sets that match their spec, although an update or a larger volume is still due. */
 import { outdatedPods } from './awaited-pod';
 import type { Future, Situation } from './future';
 import { proofOf } from './future';
@@ -11,13 +11,12 @@ import { objectName } from '../../manifest/metadata';
 import { podSpec } from '../../manifest/workloads';
 import { namesText } from '../causes/advice';
 import { isLate } from '../causes/cause';
-import { NO_TEMPLATE, nodeNameOf } from '../live/pod';
+import { NO_TEMPLATE } from '../live/pod';
 import type { LiveSet } from '../live/set';
 import { conditionOf } from '../live/status';
-import { claimsOfPod, isCordoned, isTiedTo } from '../live/storage';
+import { claimsOfPod } from '../live/storage';
 import { secondsIn } from '../live/time';
 import type { Findings } from '../report';
-import { blockingBudget, budgetSteps } from '../workloads/budget';
 import { dataProblem } from '../workloads/undo';
 
 /** @param situation the set at rest */
@@ -94,37 +93,4 @@ const heldResize: Hold = (set, situation, future, isGoal) => {
   };
 };
 
-/** A budget protects the pods of a cordoned node: `kubectl drain` retries forever. */
-const heldDrain: Hold = (set, _, future) => {
-  const { live, workload } = set;
-  const kept = workload.pods.filter((pod) => isCordoned(live.find('Node', nodeNameOf(pod)) ?? {}));
-  const budget = blockingBudget(live, workload);
-  if (kept.length === 0 || budget === undefined) return undefined;
-  const { currentHealthy = 0, desiredHealthy = 0 } = typed(budget.raw, 'PodDisruptionBudget').status ?? {};
-  const tied = kept.find((pod) => isTiedTo(contextIn(set, objectName(pod)), nodeNameOf(pod)));
-  return {
-    state: 'HELD',
-    what:
-      `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained:` +
-      ' its PodDisruptionBudget allows no eviction',
-    why: [
-      'kubectl drain evicts pods, and tries again for as long as the PodDisruptionBudget forbids that',
-      ...(tied === undefined
-        ? []
-        : [
-            `no other node reaches the volume of ${objectName(tied)}: once it is evicted, it is down until its node is uncordoned`,
-          ]),
-    ],
-    evidence: [
-      {
-        object: `PodDisruptionBudget ${budget.name}`,
-        reason: 'status',
-        message: `disruptionsAllowed 0, currentHealthy ${currentHealthy}, desiredHealthy ${desiredHealthy}`,
-      },
-    ],
-    steps: budgetSteps(workload, budget),
-    proof: proofOf(future),
-  };
-};
-
-export const held: Hold = (...asked) => heldUpdate(...asked) ?? heldResize(...asked) ?? heldDrain(...asked);
+export const held: Hold = (...asked) => heldUpdate(...asked) ?? heldResize(...asked);

@@ -5,27 +5,37 @@ import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { WrittenObject } from '../../manifest/objects';
 import { selects } from '../../manifest/selector';
-import { podLabels, setSpec } from '../../manifest/workloads';
+import { podLabels } from '../../manifest/workloads';
 import { inWords } from '../causes/advice';
 import type { LiveObjects } from '../live/objects';
 import type { Workload } from '../live/workload';
 
 const budgetOf = ({ raw }: WrittenObject) => typed(raw, 'PodDisruptionBudget');
 
-export function blockingBudget(live: LiveObjects, { object = {}, namespace }: Workload): WrittenObject | undefined {
-  return live.ofKind('PodDisruptionBudget', namespace).find((each) => {
-    const { spec, status } = budgetOf(each);
-    const isOurs = spec?.selector !== undefined && selects(spec.selector, podLabels(object));
-    return isOurs && status !== undefined && !status.disruptionsAllowed;
+export const budgetsOf = (
+  live: LiveObjects,
+  namespace: string,
+  labels: ReturnType<typeof podLabels>,
+): WrittenObject[] =>
+  live.ofKind('PodDisruptionBudget', namespace).filter((each) => {
+    const selector = budgetOf(each).spec?.selector;
+    return selector !== undefined && selects(selector, labels);
   });
+
+export function isBlocking(budget: WrittenObject): boolean {
+  const { status } = budgetOf(budget);
+  return status !== undefined && !status.disruptionsAllowed;
 }
+
+export const blockingBudget = (live: LiveObjects, { object = {}, namespace }: Workload): WrittenObject | undefined =>
+  budgetsOf(live, namespace, podLabels(object)).find(isBlocking);
 
 export function budgetText(budget: WrittenObject): Sentence {
   const { currentHealthy = 0, desiredHealthy = 0 } = budgetOf(budget).status ?? {};
   return `the PodDisruptionBudget ${budget.name} allows no eviction: it asks for ${desiredHealthy} ready pods, and counts ${currentHealthy}`;
 }
 
-/** For a StatefulSet whose pods are all ready. No step deletes a pod, because that would pass over the budget. */
+/** For a workload whose pods are all ready. No step deletes a pod, because that would pass over the budget. */
 export function budgetSteps(workload: Workload, budget: WrittenObject): Step[] {
   const { spec, status } = budgetOf(budget);
   const { currentHealthy = 0, expectedPods = 0 } = status ?? {};
@@ -45,7 +55,7 @@ export function budgetSteps(workload: Workload, budget: WrittenObject): Step[] {
     ];
   if (workload.operator !== undefined)
     return [{ words: inWords(workload, 'a PodDisruptionBudget that allows one eviction') }];
-  const isSingle = setSpec(workload.object).replicas === 1;
+  const isSingle = workload.pods.length === 1;
   return [
     {
       first: `make sure that the service can do without ${isSingle ? 'its only pod while that moves' : 'one pod'}`,

@@ -1,64 +1,36 @@
-/** PVCs with `maxStorage` that do not grow. Their pods stay ready, so only the PVCs show it. */
+/** PVCs that do not grow, by `maxStorage` or to their request. Their pods stay ready, so only the PVCs show it. */
+import { notGranted, type VolumeFault, waitsForMount } from './resize';
 import { kubectl } from '../../advice/kubectl';
-import type { Step } from '../../advice/step';
 import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import { typed } from '../../manifest/api/typed';
 import { classNameOf, requestedSize } from '../../manifest/claims';
-import type { Sentence } from '../../manifest/diagnostic';
 import { unique } from '../../manifest/grouped';
 import { GROWTH_CHECKED_ANNOTATION, GROWTH_CONTAINER, GROWTH_REPORT_PERIOD } from '../../manifest/growth';
 import type { JsonObject } from '../../manifest/json';
 import { annotationOf, objectName } from '../../manifest/metadata';
-import { bytesIn } from '../../manifest/quantity';
+import type { WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { claimNames, podSpec } from '../../manifest/workloads';
 import { findRefusal } from '../../refusals';
 import { readRefusal } from '../../refusals/read';
 import { claimOfPod, growingVolumes } from '../../subject/growth';
-import { refusalSteps } from '../causes/advice';
+import { refusalSteps, namesText } from '../causes/advice';
 import { PATIENCE } from '../live/clock';
 import type { LiveObjects } from '../live/objects';
-import { liveContainers } from '../live/pod';
-import { commonStatus, conditionOf } from '../live/status';
-import { durationText, secondsIn } from '../live/time';
+import { liveContainers, hasEnded } from '../live/pod';
+import { conditionOf } from '../live/status';
+import { grantedSize } from '../live/storage';
+import { secondsIn } from '../live/time';
 import type { Workload } from '../live/workload';
-import type { Findings } from '../report';
+import { type Findings, TROUBLED } from '../report';
 
-interface Fault {
-  /** The id of a refusal, or a few words. */
-  readonly cause: string;
-  readonly why: Sentence;
-  readonly steps: readonly Step[];
-}
-
-/** Seconds. The alert waits as long. */
-const LONGEST_RESIZE = 900;
-const RESIZE_ERRORS = ['ControllerResizeError', 'NodeResizeError'];
-
-function refused(claim: JsonObject, { namespace }: Workload): Fault | undefined {
+function refused(claim: JsonObject, { namespace }: Workload): VolumeFault | undefined {
   const refusal = readRefusal(annotationOf(claim, REFUSAL_ANNOTATION) ?? '');
   return refusal && { cause: refusal.id, why: refusal.problem, steps: refusalSteps(refusal, namespace) };
 }
 
-/** sets/held.ts has the volumes that wait for their next mount. */
-function notGranted(claim: JsonObject, live: LiveObjects, workload: Workload): Fault | undefined {
-  const capacity = typed(claim, 'PersistentVolumeClaim').status?.capacity?.storage;
-  if (capacity === undefined || bytesIn(capacity) >= bytesIn(requestedSize(claim))) return undefined;
-  const error = commonStatus(claim).conditions?.find(
-    ({ type = '', status }) => RESIZE_ERRORS.includes(type) && status === 'True',
-  );
-  const waited = live.now - secondsIn(conditionOf(claim, 'Resizing')?.lastTransitionTime);
-  if (error === undefined && !(waited > LONGEST_RESIZE)) return undefined;
-  const state = error ? `its driver says: ${error.message}` : `has waited for ${durationText(waited)}`;
-  const first =
-    'Kubernetes tries again by itself. Raise the quota at your cloud, or wait if it limits how often a volume changes';
-  return {
-    cause: 'the storage does not follow',
-    why: `${objectName(claim)} has ${capacity} and asks for ${requestedSize(claim)}, and ${state}`,
-    steps: [{ first, commands: [kubectl(workload, ['describe', 'pvc', objectName(claim)])] }],
-  };
-}
-
 /** A sidecar without rights, or without a way to the API server, cannot write a refusal. */
-function silent(claim: JsonObject, pod: JsonObject, live: LiveObjects, workload: Workload): Fault | undefined {
+function silent(claim: JsonObject, pod: JsonObject, live: LiveObjects, workload: Workload): VolumeFault | undefined {
   const { runsSince = NaN } = liveContainers(pod).find(({ name }) => name === GROWTH_CONTAINER) ?? {};
   const checkedAt = secondsIn(annotationOf(claim, GROWTH_CHECKED_ANNOTATION));
   // It reports at its start, and then in each period.
@@ -73,7 +45,7 @@ function silent(claim: JsonObject, pod: JsonObject, live: LiveObjects, workload:
 }
 
 /** The sidecar reports this too, but only with its next dry run. */
-function fixedClass(claim: JsonObject, live: LiveObjects, { namespace }: Workload): Fault | undefined {
+function fixedClass(claim: JsonObject, live: LiveObjects, { namespace }: Workload): VolumeFault | undefined {
   const storageClass = live.find('StorageClass', classNameOf(claim) ?? '');
   if (storageClass === undefined || typed(storageClass, 'StorageClass').allowVolumeExpansion) return undefined;
   const refusal = findRefusal('growth-class')!;
@@ -81,30 +53,78 @@ function fixedClass(claim: JsonObject, live: LiveObjects, { namespace }: Workloa
   return { cause: refusal.id, why, steps: refusalSteps(refusal, namespace) };
 }
 
-export function withFailedGrowth(live: LiveObjects, workload: Workload, found: Findings): Findings {
-  const faults = workload.pods.flatMap((pod) =>
-    growingVolumes(pod).flatMap((volume) => {
-      const claim = live.find('PersistentVolumeClaim', claimOfPod(volume, objectName(pod)), workload.namespace);
-      if (claim === undefined) return [];
-      return (
-        silent(claim, pod, live, workload) ??
-        refused(claim, workload) ??
-        notGranted(claim, live, workload) ??
-        fixedClass(claim, live, workload) ??
-        []
-      );
-    }),
+/** The PVCs that the pods mount, or the PVC that stands for itself. */
+function claimsOf(live: LiveObjects, { kind, name, namespace, pods }: Workload): WrittenObject[] {
+  const names = kind === 'PersistentVolumeClaim' ? [name] : unique(pods.flatMap(mountedClaims));
+  return names.flatMap((each) => claimsByKey(live).get(`${namespace} ${each}`) ?? []);
+}
+
+const claimsByKey = perObject((live: LiveObjects) =>
+  Map.groupBy(live.ofKind('PersistentVolumeClaim'), ({ namespace, name }) => `${namespace} ${name}`),
+);
+
+const mountedClaims = (pod: JsonObject): string[] => (hasEnded(pod) ? [] : claimNames(podSpec(pod)));
+
+/** The PVCs that do not get their size, and that no workload would name. */
+export function idleClaimsInTrouble(live: LiveObjects): WrittenObject[] {
+  const mounted = new Set(
+    live.ofKind('Pod').flatMap(({ raw, namespace }) => mountedClaims(raw).map((name) => `${namespace} ${name}`)),
   );
+  return live
+    .ofKind('PersistentVolumeClaim')
+    .filter((claim) => !mounted.has(`${claim.namespace} ${claim.name}`) && notGranted(live, claim) !== undefined);
+}
+
+export function withFailedGrowth(live: LiveObjects, workload: Workload, found: Findings): Findings {
+  const tenders = new Map(
+    workload.pods.flatMap((pod) => growingVolumes(pod).map((volume) => [claimOfPod(volume, objectName(pod)), pod])),
+  );
+  const faults = claimsOf(live, workload).flatMap((claim) => {
+    const pod = tenders.get(claim.name);
+    if (pod === undefined) return notGranted(live, claim) ?? [];
+    return (
+      silent(claim.raw, pod, live, workload) ??
+      refused(claim.raw, workload) ??
+      notGranted(live, claim) ??
+      fixedClass(claim.raw, live, workload) ??
+      []
+    );
+  });
   if (faults.length === 0) return found;
-  const [{ cause, steps }] = faults;
+  const [{ cause, isUndecided }] = faults.sort((a, b) => Number(a.isUndecided ?? 0) - Number(b.isUndecided ?? 0));
+  const isFirst = !TROUBLED.includes(found.state);
+  const isSettled = found.state === 'SETTLED';
+  const what = isSettled && workload.pods.length > 0 ? 'has all pods ready, but a volume' : 'has a volume that';
+  // One command is enough to look, but each PVC needs its own patch.
+  const steps = faults.flatMap((fault, at) => fault.steps.filter(({ cost }) => at === 0 || cost !== undefined));
   return {
     ...found,
-    ...(found.state === 'SETTLED' && {
-      state: 'STUCK',
-      what: `has all pods ready, but a volume cannot grow (${cause})`,
+    ...(isFirst && {
+      state: isUndecided ? 'UNDECIDED' : 'STUCK',
+      what: `${what} cannot grow (${cause})`,
     }),
-    why: [...(found.why ?? []), ...unique(faults.map(({ why }) => why))],
+    why: [
+      ...(isFirst && !isSettled ? [`it also ${found.what}`] : []),
+      ...(found.why ?? []),
+      ...unique(faults.map(({ why }) => why)),
+    ],
     steps: [...steps, ...(found.steps ?? [])],
     proof: found.proof && { states: found.proof.states, everyOrder: found.proof.everyOrder },
   };
+}
+
+/** Some drivers grow a file system only when they mount it. For a StatefulSet at rest, sets/held.ts has the steps. */
+export function withPendingMounts(live: LiveObjects, workload: Workload, found: Findings): Findings {
+  const isNamed = found.evidence?.some(({ reason }) => reason === 'FileSystemResizePending');
+  const isDue = (claim: WrittenObject): boolean =>
+    waitsForMount(claim) &&
+    !(live.now - secondsIn(conditionOf(claim.raw, 'FileSystemResizePending')?.lastTransitionTime) < PATIENCE);
+  const due = claimsOf(live, workload).filter(isDue);
+  const pods = workload.pods.filter((pod) => due.some(({ name }) => mountedClaims(pod).includes(name))).map(objectName);
+  if (isNamed || pods.length === 0 || !['SETTLED', 'HELD'].includes(found.state)) return found;
+  const what = `waits for a restart of ${namesText(pods)} to grow the file system`;
+  const why = due.map(({ name, raw }) => `${name} has ${grantedSize(raw)} and asks for ${requestedSize(raw)}`);
+  if (found.state === 'HELD') return { ...found, why: [...(found.why ?? []), `it also ${what}`, ...why] };
+  const steps = [{ words: `restart ${namesText(pods)}, one at a time, when the service can do without that pod` }];
+  return { ...found, state: 'HELD', what, why: [...(found.why ?? []), ...why], steps };
 }

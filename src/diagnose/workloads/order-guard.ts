@@ -82,6 +82,9 @@ function behindPod({ live, workload, set, name }: Held, pod: JsonObject, found: 
     return { ...known, state, steps: [...look, ...remedy] };
   const deletion = podDeletion(workload, down, `${down} is not ready anyway, and comes back with the update`);
   if (cause?.persistsIn?.(workload.template!) === false) return { ...known, state, steps: [...look, deletion] };
+  // Once it has a node, the pod starts with its old template, and the update goes on by itself.
+  if (cause?.stage === 'scheduling' && cause.remedy?.changes === 'cause')
+    return { ...known, state, steps: [...look, ...remedy] };
   const ifRepaired = { ...deletion, first: `make sure that the update repairs ${down}` };
   return { ...known, state, steps: [...look, ...remedy, ifRepaired] };
 }

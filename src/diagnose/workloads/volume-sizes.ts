@@ -5,6 +5,7 @@ import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
 import { requestedSize, sizeChange } from '../../manifest/claims';
 import type { JsonObject } from '../../manifest/json';
 import { annotationOf, objectName } from '../../manifest/metadata';
+import { bytesIn } from '../../manifest/quantity';
 import { claimTemplates } from '../../manifest/workloads';
 import { readRefusal } from '../../refusals/read';
 import { podDeletion } from '../causes/advice';
@@ -13,6 +14,7 @@ import type { LiveObjects } from '../live/objects';
 import { isServerSet } from '../live/own-pods';
 import { isReady } from '../live/pod';
 import { commonStatus, conditionOf } from '../live/status';
+import { grantedSize } from '../live/storage';
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
 
@@ -31,23 +33,25 @@ const claimsByTemplate = (live: LiveObjects, { object = {}, pods, namespace }: W
     }),
   ]);
 
+const granted = (claim: JsonObject): number => bytesIn(grantedSize(claim));
+
 /** The servers of our databases have the same data. Other pods may differ on purpose, so they count only while unready. */
 export function withSmallClaims(live: LiveObjects, workload: Workload, found: Findings): Findings {
   const small = claimsByTemplate(live, workload).flatMap(([template, all]) => {
-    const [largest] = all.map(({ claim }) => claim).sort((a, b) => Number(sizeChange(a, b)));
+    const [largest] = all.map(({ claim }) => claim).sort((a, b) => granted(b) - granted(a));
     return all
-      .filter(({ claim }) => sizeChange(template, claim) === 0n && sizeChange(claim, largest) > 0n)
+      .filter(({ claim }) => sizeChange(template, claim) === 0n && bytesIn(requestedSize(claim)) < granted(largest))
       .filter(({ pod }) => !isReady(pod) || isServerSet(workload))
       .map((each) => ({ ...each, largest }));
   });
   if (small.length === 0) return found;
   const why = small.map(
     ({ claim, largest }) =>
-      `${objectName(claim)} has ${requestedSize(claim)} and ${objectName(largest)} has ${requestedSize(largest)}: ` +
+      `${objectName(claim)} has ${requestedSize(claim)} and ${objectName(largest)} has ${grantedSize(largest)}: ` +
       'a new PVC gets the size of the volumeClaimTemplate, which may be too small for a copy of the data',
   );
   const steps = small.map(({ claim, largest }): Step => {
-    const spec = { resources: { requests: { storage: requestedSize(largest) } } };
+    const spec = { resources: { requests: { storage: grantedSize(largest) } } };
     return { commands: [patched(workload, 'pvc', objectName(claim), { spec })], cost: 'a PVC cannot shrink again' };
   });
   return {
