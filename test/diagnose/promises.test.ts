@@ -412,3 +412,31 @@ describe("a pod whose volume was just replaced, and which still has the schedule
   test('is stuck if the message stays', () => expect(stateOf(PATIENCE + 1, CHOSEN)).toBe('STUCK'));
   test('is stuck if the scheduler did not choose the place of the volume', () => expect(stateOf(1, {})).toBe('STUCK'));
 });
+
+describe('the recovery point of continuous backups', () => {
+  const LOSES = 'loses at most 5 minutes after the loss of a volume';
+  const REPORT = 'cdk8s-stateful/backup-state';
+
+  /** One server, so that only the bucket has a copy. Its segments close after a minute. */
+  function answerWith(report: (at: number) => string) {
+    const { verdicts, text } = diagnosed('continuous-backups', state(LOSES), (objects) => {
+      const primary = find(objects, 'Pod', 'orders-0');
+      annotate(primary, REPORT, report(Number(/at=(\d+)/.exec(primary.metadata.annotations[REPORT])![1])));
+    });
+    return `${verdicts[LOSES]} ${text}`;
+  }
+
+  test.each<[number, RegExp]>([
+    [0, /^holds .*the bucket has each finished WAL segment/],
+    [240, /^holds .*WAL has waited for the bucket for 4 minutes/],
+    [241, /^broken .*WAL has waited for the bucket for 4 minutes, so up to 5 minutes of writes would be lost/],
+    [3 * 3600, /^broken .*for 3 hours.*kubectl logs orders-0/],
+  ])('with WAL that has waited for %d s', (seconds, answer) => {
+    expect(answerWith((at) => `at=${at} backup=${at - 600} waiting=${seconds && at - seconds}`)).toMatch(answer);
+  });
+
+  test('is not known from an old report, or without a backup', () => {
+    expect(answerWith((at) => `at=${at - 2 * PATIENCE} backup=${at - 900} waiting=0`)).toMatch(/^unknown /);
+    expect(answerWith((at) => `at=${at} backup=0 waiting=0`)).toMatch(/^unknown /);
+  });
+});

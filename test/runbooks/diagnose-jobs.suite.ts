@@ -1,9 +1,9 @@
 /** Goal: the commands of `diagnose` start the runs of a CronJob again, end a drain, and lower a size that is refused. */
-import { createSite } from './production';
 import { diagnose } from '../../src/diagnose';
 import type { WorkloadDiagnosis } from '../../src/diagnose/report';
 import { readLive } from '../../src/input/live';
-import type { Fixture } from '../fixture/fixture';
+import { POSTGRESQL } from '../engines/postgresql/target';
+import { Fixture } from '../fixture/fixture';
 import { liveObjects } from '../refusals/advice';
 
 const IMAGE = 'postgres:17-trixie';
@@ -15,7 +15,7 @@ const create = (...items: object[]) => site.cluster.applyAsUser(items);
 const fieldOf = (object: string, path: string) => type(`kubectl get ${object} -o 'jsonpath={${path}}'`);
 
 beforeAll(() => {
-  site = createSite();
+  site = new Fixture(POSTGRESQL);
   site.cluster.load(IMAGE);
 });
 afterAll(() => site?.end());

@@ -70,19 +70,20 @@ test('Queries hang, and the commands of the page end the session', async () => {
 const asSuperuser = (sql: string) =>
   site.cluster.type(`kubectl exec orders-0 -c postgresql -- psql -U postgres -c "${sql}"`);
 
+// It comes first, because the servers also set the password when they take back another change.
+test('a password that was changed by hand is named, and set back', async () => {
+  await asSuperuser("ALTER ROLE shop PASSWORD 'by hand'");
+  await site.cluster.until('the application logs in', () => apiRuns('SELECT'));
+  expect(await site.cluster.type('kubectl logs deployment/orders-accounts -c check')).toContain('(login-refused)');
+  await untilWell(site);
+});
+
 test.each(["VALID UNTIL '2020-01-01'", 'NOLOGIN', 'CONNECTION LIMIT 0'])('the servers take back %s', async (change) => {
   await asSuperuser(`ALTER ROLE shop ${change}`);
   await site.cluster.until('the application logs in', () => apiRuns('SELECT'));
   const open =
     "SELECT rolcanlogin AND rolconnlimit < 0 AND rolvaliduntil IS DISTINCT FROM '2020-01-01' FROM pg_roles WHERE rolname = 'shop'";
   expect(await asSuperuser(open)).toMatch(/^ t$/m);
-});
-
-test('a password that was changed by hand is named, and set back', async () => {
-  await asSuperuser("ALTER ROLE shop PASSWORD 'by hand'");
-  await site.cluster.until('the application logs in', () => apiRuns('SELECT'));
-  expect(await site.cluster.type('kubectl logs deployment/orders-accounts -c check')).toContain('(login-refused)');
-  await untilWell(site);
 });
 
 test('the application may not connect to its database', async () => {
