@@ -21,6 +21,7 @@ const rows: number[] = [];
 const type = (command: string): Promise<string> => site.cluster.type(command);
 const volumeOf = (pod: string): Promise<string> => type(`kubectl get pvc data-${pod} -o jsonpath={.spec.volumeName}`);
 const patronictl = (pod: string, words: string) => type(`kubectl exec ${pod} -c postgresql -- patronictl ${words}`);
+const untilSettled = () => untilDiagnosis(site, 'all is well', ({ sets: [{ state }] }) => state === 'SETTLED');
 const spareNodes = (): string[] =>
   NODES.filter((node) => site.pods.every((pod) => site.cluster.pod(pod).spec.nodeName !== node));
 
@@ -108,7 +109,7 @@ test('the RoleBinding is deleted, and then a standby restarts', async () => {
   const { other } = await rolesOf(site);
   await type('kubectl delete rolebinding orders');
   await typeAll(site, await untilAdvised(site, 'role-binding-deleted', /create rolebinding/));
-  await untilWell(site);
+  await untilSettled();
 
   await type(`kubectl delete rolebinding orders && kubectl delete pod ${other}`);
   // Without the Roles in its input, diagnose has only the refusal of the new pod.
@@ -119,7 +120,7 @@ test('the RoleBinding is deleted, and then a standby restarts', async () => {
   });
   await typeAll(site, commands);
   await rolesOf(site);
-  await untilWell(site);
+  await untilSettled();
 });
 
 test('the PersistentVolume of a standby is gone', async () => {
@@ -156,7 +157,7 @@ test('the volume of a standby is where no node is', async () => {
   await typeAll(site, await untilAdvised(site, 'standby-volume-lost', /delete pvc/));
   await rolesOf(site);
   // The scheduler can still count the deleted pod, and these volumes keep no pod in its zone. diagnose then moves the pod.
-  const settled = await untilDiagnosis(site, 'all is well', ({ sets: [{ state }] }) => state === 'SETTLED');
+  const settled = await untilSettled();
   if (verdictsOf(settled)[SURVIVES] === 'broken') await typeAll(site, commandsOf(settled));
   await untilWell(site);
   expect(await volumeOf(other)).not.toBe(lost);
