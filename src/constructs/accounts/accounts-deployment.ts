@@ -96,8 +96,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     }
     const { command, environment, image = this.serverImage, mounts } = support.check;
     this.filesOfEngine = support.files;
-    // check-logins.sh keeps a refusal in this file while a login fails.
-    const readiness = kplus.Probe.fromCommand(['sh', '-c', `! cat ${LOGINS}/refusal 2> /dev/null`], {
+    const readiness = kplus.Probe.fromCommand(['sh', '-c', script('shared/logins-ready.sh')], {
       periodSeconds: Duration.seconds(10),
       timeoutSeconds: Duration.seconds(10),
       failureThreshold: 2,
