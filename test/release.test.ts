@@ -56,7 +56,7 @@ test('after the first release, the pages install from npm', () => {
   expect(published[0]).toContain(`uses: cdk8s-stateful/cdk8s-stateful@v${version.split('.')[0]}\n`);
   expect(published[0]).toContain('- repo: https://github.com/cdk8s-stateful/cdk8s-stateful\n');
   expect(published[0]).toContain(
-    "/cdk8s-stateful/cdk8s-stateful/main/integrations/gitlab.yml'}\nstateful-sets:\n  variables:\n    STATEFUL_FETCH",
+    "/cdk8s-stateful/cdk8s-stateful/main/integrations/gitlab.yml'}\nstateful-sets:\n  variables:\n    STATEFUL_CHANGES_ONLY",
   );
   expect(published[1]).toContain('## Use it\n\n```console\n$ mkdir shop && cd shop\n$ npm init');
   for (const text of published.slice(1)) expect(text).toMatch(/npm install cdk8s-stateful\s/);

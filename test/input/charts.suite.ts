@@ -28,7 +28,6 @@ import {
   DELETED_WITH_DATA,
   FLUX_SUBSTITUTES,
   INVALID_TAG,
-  pattern,
   VALUES_ENCRYPTED,
   VALUES_OF,
 } from '../messages';

@@ -124,6 +124,7 @@ describe('plain manifests', () => {
       [...TWO, dumpOf('db2')],
       ['db-dump/protection'],
     ],
+    ['one of three separate servers remains', [{ ...redis(), spec: { ...redis().spec, replicas: 3 } }], [redis()], []],
     ['one of three replicating servers remains', [declared(3)], [declared(1)], ['db/protection']],
   ])('%s', (_, old, written, failing) => {
     const other = [client('example.com'), service('other', 'api')];

@@ -244,7 +244,7 @@ test('units that are not proved for the same reason share a line', () => {
   const diagnostics = [
     ...['a', 'b', 'c', 'd', 'e', 'f'].map((name) => chart(name, 'there is no helm on this machine', 'not installed')),
     chart('g', 'it has no name'),
-    ...['h', 'i'].map((name) => chart(name, 'its charts are not here', 'timeout')),
+    ...['h', 'i'].map((name) => chart(name, 'it took more than 30 s', 'timeout')),
   ];
   const shown = text(report({ diagnostics, exitCode: 3 })).replace(/\n {4}/g, ' ');
   expect(shown).toContain(
@@ -252,7 +252,7 @@ test('units that are not proved for the same reason share a line', () => {
   );
   expect(shown).toContain('  - g is not proved, because it cannot be rendered: it has no name: ');
   expect(shown).toContain(
-    'its charts are not here; the same for i: see what is wrong with it: helm template h (h/Chart.yaml:1)\n',
+    'it took more than 30 s; the same for i: try again when the machine is less busy (h/Chart.yaml:1)\n',
   );
 });
 

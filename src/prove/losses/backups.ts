@@ -1,6 +1,8 @@
 /** The part of a database that is left when all of its servers' volumes are lost. */
 import type { Form } from './forms';
+import { longestPause } from './schedule';
 import type { Outcome } from '../loss-table';
+import { scheduleProblem } from '../../admission/cron-schedule';
 import { typed } from '../../manifest/api/typed';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { JsonObject } from '../../manifest/json';
@@ -22,7 +24,9 @@ export interface Backups {
 /** Whether a CronJob is suspended, or has a schedule without any date, such as 31 February. */
 export function neverRuns(cronJob: JsonObject): boolean {
   const { suspend, schedule = '' } = typed(cronJob, 'CronJob').spec ?? {};
-  return suspend === true || /^\S+ \S+ (?:3[01] 0?2|31 (?:0?[469]|11)) [*?]$/.test(schedule.trim());
+  // The calendar takes 10 ms, and only these days can be missing from it.
+  const mayLackDate = /\b3[01]\b/.test(schedule) && scheduleProblem(schedule) === undefined;
+  return suspend === true || (mayLackDate && longestPause(schedule) === Infinity);
 }
 
 /** Undefined if no backup is scheduled. */

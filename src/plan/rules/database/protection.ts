@@ -7,6 +7,7 @@ import { replicationOf } from '../../../prove/facts/replication';
 import { hasAutomaticFailover } from '../../../prove/losses';
 import { type Backups, readBackups } from '../../../prove/losses/backups';
 import { readForm } from '../../../prove/losses/forms';
+import { podText } from '../../../prove/rules/pod-text';
 import type { Subject } from '../../../subject';
 import { databaseOf, hasCertificate, isDatabase } from '../../../subject/database';
 import { isPartOf } from '../../../subject/database/parts';
@@ -53,8 +54,10 @@ export const lostWatch = ruleFor(['updated', 'unchanged'], (change) => {
 /** The servers of others count as copies only if their settings or their author say that they replicate. */
 function lostCopies(change: Edit): Consequence | undefined {
   const { before, after, surroundings } = change;
-  const replication = after.replicas < before.replicas ? replicationOf(before, surroundings.before) : undefined;
-  if (replication === undefined || before.replicas === 1 || after.replicas !== 1) return undefined;
+  if (before.replicas === 1 || after.replicas !== 1) return undefined;
+  const { form, server } = replicationOf(before, surroundings.before) ?? {};
+  const hasReplicas = server?.engine.replicates?.test(podText(before, surroundings.before).text);
+  if (form?.failsOverFrom === undefined && !hasReplicas) return undefined;
   return { ...unlessDisposable('protection', [], change), ...describe([lostServers(change)!]) };
 }
 
