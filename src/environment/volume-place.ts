@@ -32,11 +32,23 @@ function requiredBy({ nodeSelectorTerms = [] }: Volume, key: RegExp): string[] {
 export const nodesOfVolume = (volume: Volume): string[] =>
   volume.node === undefined ? requiredBy(volume, NODE_KEY) : [volume.node];
 
+/** A `local` volume with such a node affinity is a file system that all nodes mount, wherever that keeps its data. */
+const isForEveryNode = ({ nodeSelectorTerms = [] }: Volume): boolean =>
+  nodeSelectorTerms.some(
+    ({ matchExpressions = [], matchFields = [] }) =>
+      matchFields.length === 0 &&
+      matchExpressions.length > 0 &&
+      matchExpressions.every(({ key, operator }) => key === HOSTNAME && operator === 'Exists'),
+  );
+
 /** Undefined if the description does not show it. */
 export function placeOfVolume(volume: Volume): VolumePlace | undefined {
   const { plugin = '', driver } = volume.source ?? {};
   const provisioner = provisionerOf(driver);
-  const isOnNode = ['local', 'hostPath'].includes(plugin) || provisioner?.topologyKeys.includes(HOSTNAME);
+  const isOnNode =
+    plugin === 'hostPath' ||
+    (plugin === 'local' && !isForEveryNode(volume)) ||
+    provisioner?.topologyKeys.includes(HOSTNAME);
   if (isOnNode || nodesOfVolume(volume).length === 1) return 'node';
   if (!CLOUD_PLUGINS.includes(plugin) && !provisioner?.isInCloud) return undefined;
   return requiredBy(volume, /\/zone$/).length > 1 ? 'region' : 'zone';
