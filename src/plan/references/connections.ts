@@ -103,7 +103,7 @@ const presentIn = ({ network }: Version, { kind, namespace, name }: WrittenObjec
 export function findBrokenConnections(surroundings: Surroundings): BrokenConnection[] {
   const before = { network: clusterNetwork('before', surroundings), manifests: surroundings.before, surroundings };
   const after = { network: clusterNetwork('after', surroundings), manifests: surroundings.after, surroundings };
-  const touched = touchedBy(surroundings, before.network, after.network);
+  const touched = touchedBy(surroundings);
   const allIn = (version: Version, objects: readonly WrittenObject[]) =>
     unique(unique(objects).flatMap((object) => presentIn(version, object) ?? []));
   const oldServices = allIn(before, touched.services);

@@ -6,12 +6,12 @@ import { engineOf } from '../../images';
 import { lastPartOf } from '../../images/reference';
 import { unique } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
 import { allContainers, isWorkload, podSpec } from '../../manifest/workloads';
-import { serviceAt } from '../../prove/rules/routes';
+import { routeOf, serviceAt, serviceSpec } from '../../prove/rules/routes';
 import { readDatabase } from '../../subject/database';
 import { databaseName, readTemplate } from '../../subject/pod-groups';
 import { identityOf } from '../apply/applied';
-import { resultsOfKinds } from '../apply/neighbours';
 import type { Surroundings } from '../changes/surroundings';
 
 export interface Switch {
@@ -44,17 +44,23 @@ function otherName(old: WrittenObject, client: WrittenObject, from: WrittenObjec
   return left === undefined || added === undefined ? [] : [{ client, from, to, names: [left, added] }];
 }
 
-const imagesOf = ({ raw }: WrittenObject): string =>
-  podSpec(raw)
-    .containers.map(({ image = '' }) => lastPartOf(image))
-    .join();
+const likenessOf = ({ kind, namespace, raw }: WrittenObject): string =>
+  [kind, namespace, ...podSpec(raw).containers.map(({ image = '' }) => lastPartOf(image))].join();
+
+/** CronJobs for different databases often have one image. */
+const removedWorkloads = perObject(({ results }: Surroundings) =>
+  Map.groupBy(
+    results
+      .flatMap(({ outcome, before }) => (outcome === 'left' ? before! : []))
+      .filter((object) => isWorkload(object) && object.kind !== 'CronJob'),
+    likenessOf,
+  ),
+);
 
 /** The only removed workload with the same programs, which a new one probably replaces under another name. */
-function predecessorOf(client: WrittenObject, { results }: Surroundings): WrittenObject | undefined {
-  const alike = resultsOfKinds(results, client.namespace, [client.kind]).filter(
-    ({ outcome, before }) => outcome === 'left' && imagesOf(before!) === imagesOf(client),
-  );
-  return alike.length === 1 && client.kind !== 'CronJob' ? alike[0].before : undefined;
+function predecessorOf(client: WrittenObject, surroundings: Surroundings): WrittenObject | undefined {
+  const alike = removedWorkloads(surroundings).get(likenessOf(client));
+  return alike?.length === 1 ? alike[0] : undefined;
 }
 
 function switchesOf(
@@ -93,17 +99,29 @@ function switchesOf(
   });
 }
 
+/** Whether a Service stays, and gets other pods or another `externalName`. */
+function leadsElsewhere({ namespace, name }: WrittenObject, before: ClusterNetwork, after: ClusterNetwork): boolean {
+  const [from, to] = [before, after].map((network) => {
+    const service = network.find('Service', namespace, name);
+    const servers = service && routeOf(service, undefined, network).servers;
+    return servers && [serviceSpec(service).externalName, ...servers.map(({ title }) => title)].join();
+  });
+  return from !== undefined && to !== undefined && from !== to;
+}
+
 export function findSwitches(surroundings: Surroundings): Switch[] {
   const [before, after] = [clusterNetwork('before', surroundings), clusterNetwork('after', surroundings)];
-  const { clients, services } = touchedBy(surroundings, before, after);
+  const { clients, services } = touchedBy(surroundings);
   // A client that changes itself has its row in its own unit.
-  const users = services.flatMap((service) => possibleClients(service, after));
+  const users = unique(services)
+    .filter((service) => leadsElsewhere(service, before, after))
+    .flatMap((service) => possibleClients(service, after));
   const all = [
     ...clients,
     ...users.filter((user) => surroundings.live.isInUnit(user) || !surroundings.live.isPlanned(user)),
   ];
   const isApplication = (object: WrittenObject): boolean =>
-    isWorkload(object) ? object.kind !== 'Job' && databaseName(readTemplate(object)) === '' : false;
+    isWorkload(object) && object.kind !== 'Job' && databaseName(readTemplate(object)) === '';
   return unique(all.flatMap(({ kind, namespace, name }) => after.find(kind, namespace, name) ?? []))
     .filter(isApplication)
     .flatMap((client) => switchesOf(client, before, after, surroundings));

@@ -1,7 +1,8 @@
 /** The Services and clients whose connections the change of a unit can affect. No others are parsed or rendered. */
-import { CLIENT_KINDS, type ClusterNetwork } from './clients';
+import { CLIENT_KINDS, clusterNetwork } from './clients';
 import { engineOf } from '../../images';
 import type { WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
 import { isKind } from '../../manifest/registered';
 import { serviceSelects } from '../../manifest/selector';
 import { isWorkload, podLabels, podSpec, WORKLOAD_KINDS } from '../../manifest/workloads';
@@ -27,7 +28,8 @@ export interface Touched {
   readonly clients: readonly WrittenObject[];
 }
 
-export function touchedBy(surroundings: Surroundings, before: ClusterNetwork, after: ClusterNetwork): Touched {
+export const touchedBy = perObject((surroundings: Surroundings): Touched => {
+  const [before, after] = [clusterNetwork('before', surroundings), clusterNetwork('after', surroundings)];
   const services: WrittenObject[] = [];
   const clients: WrittenObject[] = [];
   for (const applied of surroundings.results) {
@@ -61,4 +63,4 @@ export function touchedBy(surroundings: Surroundings, before: ClusterNetwork, af
     return isLeft && present !== undefined && !surroundings.live.isInUnit(present);
   };
   return { services: services.filter((service) => !isMoved(service)), clients };
-}
+});

@@ -28,11 +28,16 @@ import type { Rule } from '../rule';
 type Version = 'before' | 'after';
 
 /** A StatefulDatabase of any unit, with its other pods. */
+interface OwnDatabase {
+  readonly subject: Subject;
+  readonly manifests: Manifests;
+}
+
 function ownDatabase(
   set: WrittenObject | undefined,
   version: Version,
   { live, kubernetes, cluster }: Surroundings,
-): { readonly subject: Subject; readonly manifests: Manifests } | undefined {
+): OwnDatabase | undefined {
   if (set === undefined || readDatabase(set.raw) === undefined) return undefined;
   const others = live[version].mentioning(['ConfigMap', 'CronJob', 'Deployment', 'Job'], set.namespace, set.name);
   const { manifests } = admitted({ ...NO_OBJECTS, statefulSets: [set], others }, kubernetes);
@@ -91,27 +96,25 @@ function contentsOf({ client, from, to, names }: Switch, surroundings: Surroundi
   return old === undefined || !hadClients(old, surroundings) ? 'empty' : 'not known';
 }
 
+function compareOwn(old: OwnDatabase, next: OwnDatabase): Detail[] {
+  const [before, after] = [old, next].map(({ subject, manifests }) => findLosses(subject, manifests));
+  const onlyOld = (has: (database: OwnDatabase) => unknown, what: string): Detail[] =>
+    has(old) && !has(next) ? [detail('worse', `only ${old.subject.name} has ${what}`)] : [];
+  return [
+    ...(before && after ? describeWorsening(before, after) : []),
+    ...onlyOld(({ subject }) => hasCertificate(subject), 'TLS'),
+    ...onlyOld(({ subject, manifests }) => encryptionOf(subject, helperPods(subject, manifests)), 'encrypted backups'),
+  ];
+}
+
 function describeWeaker({ from, to, names }: Switch, surroundings: Surroundings): Detail[] {
   if (names !== undefined) return [];
   const stated = to === undefined ? [] : statedBy(to.raw).stated;
   const lacking = statedBy(from.raw).stated.filter((line) => !implies(stated, line));
   const [old, next] = [ownDatabase(from, 'before', surroundings), ownDatabase(to, 'after', surroundings)];
-  const [before, after] = [old, next].map((own) => own && findLosses(own.subject, own.manifests));
-  const isEncrypted = (own: typeof old): boolean =>
-    encryptionOf(own!.subject, helperPods(own!.subject, own!.manifests)) !== undefined;
   return [
     ...lacking.map((line) => detail('stated', `only ${from.name} has the guarantee "${statedText(line)}"`)),
-    ...(before && after ? describeWorsening(before, after) : []),
-    ...detailIf(
-      !!old && !!next && hasCertificate(old.subject) && !hasCertificate(next.subject),
-      'worse',
-      `only ${from.name} has TLS`,
-    ),
-    ...detailIf(
-      !!old && !!next && isEncrypted(old) && !isEncrypted(next),
-      'worse',
-      `only ${from.name} has encrypted backups`,
-    ),
+    ...(old && next ? compareOwn(old, next) : []),
   ];
 }
 
