@@ -37,14 +37,17 @@ export class Checker {
     });
   }
 
-  /** The stated guarantees that `plan` says a change breaks, as text. */
-  public objections(old: string, next: string): string {
+  /** Returns whether `plan` says that a change breaks the stated guarantee with this line. */
+  public objections(old: string, next: string): (line: string) => boolean {
     const version = this.kubernetes === undefined ? '' : `--kubernetes ${this.kubernetes}`;
     const { sets }: Plan = JSON.parse(this.outputOf(`plan ${fileOf(old)} ${fileOf(next)} ${version} --output json`));
-    return sets
-      .flatMap(({ consequences }) => consequences.filter(({ rule, fails }) => rule === 'stated' && fails))
-      .flatMap(({ details }) => details.flatMap(({ lines }) => lines))
-      .join('\n');
+    const failing = sets.flatMap(({ consequences }) => consequences).filter(({ fails }) => fails);
+    const stated = failing.filter(({ rule }) => rule === 'stated').flatMap(({ details }) => details);
+    // That row says that the next loss takes the majority until the members are removed, and no play removes any.
+    const lacksMajority = failing.some(({ rule }) => rule === 'quorum');
+    return (line) =>
+      (lacksMajority && line.includes('the loss of')) ||
+      stated.some(({ lines }) => lines.some((each) => each.includes(`"${line}"`)));
   }
 
   private outputOf(words: string): string {

@@ -111,8 +111,8 @@ function claimsOf(checker: Checker, answer: Answer, { name, traits }: Case, poli
   const stated = ticksOf(answer).filter(({ guarantee }) => guarantee!.startsWith('stated/'));
   const inChanges = changesOf(draftOf(name, traits)).map((change, at) => {
     write(changedDraft(name, traits, change), policies, `${name}-changed-${at}`);
-    const objections = checker.objections(name, `${name}-changed-${at}`);
-    return stated.filter(({ text }) => !objections.includes(`"${text}"`));
+    const isObjectedTo = checker.objections(name, `${name}-changed-${at}`);
+    return stated.filter(({ text }) => !isObjectedTo(text!));
   });
   return { answer, inChanges };
 }
