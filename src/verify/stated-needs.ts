@@ -79,7 +79,7 @@ function readyPods({ pods = 0, during = [] }: Stated, set: Sized): Need[] {
   const need = (scenario: string, left: number, beside?: EditKind): Need => ({
     scenario,
     beside,
-    isCounted: left >= pods,
+    isCounted: (set.readiness === READY_MAJORITY ? ifSteady(set, left) : left) >= pods,
   });
   const drained = (size: number, left: (down: number) => number): number =>
     Math.min(leftByDrain(set, size), left(replicas - leftByDrain(set, size)));

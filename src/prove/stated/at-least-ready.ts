@@ -1,6 +1,14 @@
 /** `at least N ready`, in each operation, and in a drain beside each other operation. */
 import { type Description, exceptions, ifOnDelete, named, scaledTo, type Trial, UPDATES } from './description';
-import { afterEviction, afterRemoval, afterReplacement, type Fewest, takenByUpdate, waitsForAll } from './fewest-ready';
+import {
+  afterEviction,
+  afterRemoval,
+  afterReplacement,
+  leavesMinority,
+  type Fewest,
+  takenByUpdate,
+  waitsForAll,
+} from './fewest-ready';
 import { plural } from '../../base/format';
 import { type Edit, EDIT_DRAIN_ANY_NODE, EDIT_REPLICAS, EDIT_TEMPLATE, type Problem } from '../../cluster/problem';
 import type { Operation, Stated } from '../../manifest/stated';
@@ -16,10 +24,16 @@ import { edit, type Scenario } from '../question/scenarios';
 import { MAX_SLOTS } from '../../cluster/fields';
 
 /** A trial with the answer of the bounds that decide it together. A refutation needs a bound that is reached. */
-function counting(scenario: Scenario, pods: number, ...bounds: readonly (Fewest | undefined)[]): Trial {
+function counting(scenario: Scenario, pods: number, set: Traits, ...bounds: readonly (Fewest | undefined)[]): Trial {
   const broken = bounds.find((bound) => bound?.isReached && bound.pods < pods);
   if (broken !== undefined) return { ...scenario, counted: { holds: false, why: broken.why } };
-  if (!bounds.every((bound) => bound !== undefined && bound.pods >= pods)) return scenario;
+  const minority = bounds.find((bound) => bound?.isReached && leavesMinority(set, bound));
+  if (minority !== undefined) {
+    const why = `${minority.why}. Those that are left lack a majority, so none of them stays ready`;
+    return { ...scenario, counted: { holds: false, why } };
+  }
+  if (!bounds.every((bound) => bound !== undefined && bound.pods >= pods && !leavesMinority(set, bound)))
+    return scenario;
   return { ...scenario, counted: { holds: true, why: bounds.map((bound) => bound!.why).join(', and ') } };
 }
 
@@ -33,8 +47,8 @@ const WHOLE_ROLLBACK: Scenario = {
 const updates = (pods: number, set: Traits, faults: number): Trial[] =>
   UPDATES.map((each) =>
     each.name === 'rollback'
-      ? counting(WHOLE_ROLLBACK, pods, afterReplacement(set, faults, 2))
-      : counting(each, pods, afterReplacement(set, faults, 1)),
+      ? counting(WHOLE_ROLLBACK, pods, set, afterReplacement(set, faults, 2))
+      : counting(each, pods, set, afterReplacement(set, faults, 1)),
   );
 
 /** The lowest size to which a guarantee of so many ready pods covers a scale-down. */
@@ -45,7 +59,7 @@ function scaleDown(pods: number, set: Traits, faults: number): Trial {
   const { replicas, autoscales } = set;
   const lowest = lowestSize(pods, set);
   const sizes = lowest < replicas ? [lowest] : autoscales === undefined ? [replicas - 1] : [replicas + 1, replicas];
-  return counting(scaledTo(...sizes), pods, afterRemoval(set, sizes.at(-1)!, faults));
+  return counting(scaledTo(...sizes), pods, set, afterRemoval(set, sizes.at(-1)!, faults));
 }
 
 /** No problem has more pods than a row holds, so further drains would only fill the memory. */
@@ -90,7 +104,7 @@ function together(operation: Operation, pods: number, set: Traits): Trial[] {
     const evictions = afterEviction(set, replicas);
     const evicted = replicas - evictions.pods;
     return besideDrains('an update', edit(EDIT_TEMPLATE, 1), Math.min(evicted, mostDrains), { templates: 2 }).map(
-      (each) => counting(each, pods, evictions, afterReplacement(set, evicted, 1)),
+      (each) => counting(each, pods, set, evictions, afterReplacement(set, evicted, 1)),
     );
   }
   // A size without a spare pod is an exception.
@@ -101,7 +115,7 @@ function together(operation: Operation, pods: number, set: Traits): Trial[] {
   const evicted = replicas - evictions.pods;
   const removal = afterRemoval(set, size, evicted);
   return besideDrains(`a scale-down to ${size}`, edit(EDIT_REPLICAS, size), Math.min(evicted, mostDrains)).map((each) =>
-    counting(each, pods, evictions, removal),
+    counting(each, pods, set, evictions, removal),
   );
 }
 
@@ -110,7 +124,9 @@ function trials({ pods = 0, during = [] }: Stated, set: Traits, faults: number):
   const alone = (operation: Operation): Trial[] => {
     if (operation === 'update') return updates(pods, set, faults);
     return [
-      operation === 'drain' ? counting(drain, pods, afterEviction(set, set.replicas)) : scaleDown(pods, set, faults),
+      operation === 'drain'
+        ? counting(drain, pods, set, afterEviction(set, set.replicas))
+        : scaleDown(pods, set, faults),
     ];
   };
   return [

@@ -25,6 +25,10 @@ export function afterEviction({ problem }: Traits, replicas: number): Fewest {
   return { pods, isReached: pods < replicas, why };
 }
 
+/** Voters that are left without a majority lose their readiness too, which no bound counts. */
+export const leavesMinority = (set: Traits, { pods }: Fewest): boolean =>
+  set.readiness.model === READY_MAJORITY && !stayReady(set, pods);
+
 /** The pods that an update takes at once (getStatefulSetMaxUnavailable). */
 export function takenByUpdate({ replicas, problem: { maxUnavailable, maxUnavailableIsPercent } }: Traits): number {
   return Math.max(1, maxUnavailableIsPercent ? Math.floor((maxUnavailable * replicas) / 100) : maxUnavailable);
