@@ -2,9 +2,9 @@
 import { type Description, exceptions, ifOnDelete, named, scaledTo, type Trial, UPDATES } from './description';
 import {
   afterEviction,
+  afterLostMajority,
   afterRemoval,
   afterReplacement,
-  leavesMinority,
   type Fewest,
   takenByUpdate,
   waitsForAll,
@@ -25,15 +25,10 @@ import { MAX_SLOTS } from '../../cluster/fields';
 
 /** A trial with the answer of the bounds that decide it together. A refutation needs a bound that is reached. */
 function counting(scenario: Scenario, pods: number, set: Traits, ...bounds: readonly (Fewest | undefined)[]): Trial {
-  const broken = bounds.find((bound) => bound?.isReached && bound.pods < pods);
+  const lasting = bounds.map((bound) => bound && afterLostMajority(set, bound));
+  const broken = [...bounds, ...lasting].find((bound) => bound?.isReached && bound.pods < pods);
   if (broken !== undefined) return { ...scenario, counted: { holds: false, why: broken.why } };
-  const minority = bounds.find((bound) => bound?.isReached && leavesMinority(set, bound));
-  if (minority !== undefined) {
-    const why = `${minority.why}. Those that are left lack a majority, so none of them stays ready`;
-    return { ...scenario, counted: { holds: false, why } };
-  }
-  if (!bounds.every((bound) => bound !== undefined && bound.pods >= pods && !leavesMinority(set, bound)))
-    return scenario;
+  if (!lasting.every((bound) => bound !== undefined && bound.pods >= pods)) return scenario;
   return { ...scenario, counted: { holds: true, why: bounds.map((bound) => bound!.why).join(', and ') } };
 }
 

@@ -25,10 +25,6 @@ export function afterEviction({ problem }: Traits, replicas: number): Fewest {
   return { pods, isReached: pods < replicas, why };
 }
 
-/** Voters that are left without a majority lose their readiness too, which no bound counts. */
-export const leavesMinority = (set: Traits, { pods }: Fewest): boolean =>
-  set.readiness.model === READY_MAJORITY && !stayReady(set, pods);
-
 /** The pods that an update takes at once (getStatefulSetMaxUnavailable). */
 export function takenByUpdate({ replicas, problem: { maxUnavailable, maxUnavailableIsPercent } }: Traits): number {
   return Math.max(1, maxUnavailableIsPercent ? Math.floor((maxUnavailable * replicas) / 100) : maxUnavailable);
@@ -40,6 +36,12 @@ export const waitsForAll = ({ parallel, problem }: Traits): boolean => !parallel
 /** Whether the pods that still run stay ready when only so many do. */
 const stayReady = ({ readiness: { model }, problem }: Traits, pods: number): boolean =>
   model === READY_SELF || (model === READY_MAJORITY && 2 * pods > problem.peers);
+
+/** The same bound once voters that are left without a majority have lost their readiness too. */
+export function afterLostMajority(set: Traits, fewest: Fewest): Fewest {
+  if (set.readiness.model !== READY_MAJORITY || stayReady(set, fewest.pods)) return fewest;
+  return { ...fewest, pods: 0, why: `${fewest.why}. Those that are left lack a majority, so none of them stays ready` };
+}
 
 /**
  * Undefined if counting does not decide it.
