@@ -75,8 +75,12 @@ describe('the Deployment', () => {
     const accounts = named(synthesize(), 'orders-accounts');
     const { automountServiceAccountToken, containers } = podSpecOf(accounts);
     expect(automountServiceAccountToken).toBe(false);
-    const mounted = new Set(containers[1].volumeMounts.map(({ name }: any) => name));
-    expect([...mounted]).toEqual(['accounts', 'logins', 'database-scripts']);
+    expect(containers[1].volumeMounts.map(({ name }: any) => name)).toEqual([
+      'accounts',
+      'logins',
+      'database-scripts',
+      'database-scripts',
+    ]);
     const volumes = podSpecOf(accounts).volumes.filter(({ name }: any) => name !== 'database-scripts');
     expect(JSON.stringify(volumes).match(/(?<="path":")[^"]+/g)).toEqual([
       'token',
