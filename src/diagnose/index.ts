@@ -44,6 +44,7 @@ import { withDeletedSet } from './workloads/deleted-set';
 import { workloadDiagnosis } from './workloads/diagnosis';
 import { withHeldDrain } from './workloads/drain';
 import { withWaitingFirstPod } from './workloads/first-pod';
+import { withLonePrimary } from './workloads/lone-primary';
 import { withMissingRights } from './workloads/missing-rights';
 import { withMissingServices } from './workloads/missing-services';
 import { withOutdatedCrashes } from './workloads/outdated-crashes';
@@ -203,6 +204,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withPausedPatroni,
   withMissingServices,
   withAvailability,
+  withLonePrimary,
   withSmallClaims,
   withRuleFindings,
   withUrgentUpdate,

@@ -23,7 +23,7 @@ import { Store } from '../continuous/store';
 import { snippet } from '../docs/manual';
 import { changed } from '../docs/page';
 import { ask, execute } from '../engines/postgresql/sql';
-import { untilAnswer, untilLogged } from '../engines/postgresql/waits';
+import { untilAnswer, untilLogged, untilNoStandby } from '../engines/postgresql/waits';
 import { Fixture } from '../fixture/fixture';
 import { readSecret } from '../fixture/secrets';
 import { pause } from '../nodes/processes';
@@ -172,7 +172,7 @@ test('No primary', async () => {
   const { primary, synchronous, other } = await rolesOf(site);
   const standbys = [synchronous, other].map((name) => cluster.pod(name));
   for (const standby of standbys) standby.setCutOff(true);
-  await untilAnswer(site, primary, "SELECT current_setting('synchronous_standby_names') = ''", 't');
+  await untilNoStandby(site, primary);
   // The primary stays away, as if its volume were on the lost node.
   await type(`kubectl cordon ${ALL_NODES}`);
   try {

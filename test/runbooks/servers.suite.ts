@@ -22,7 +22,7 @@ import { snippet } from '../docs/manual';
 import { changed } from '../docs/page';
 import { awaitJob } from '../drill/jobs';
 import { ask, execute } from '../engines/postgresql/sql';
-import { untilAnswer, untilLogged, untilRelease } from '../engines/postgresql/waits';
+import { untilAnswer, untilLogged, untilRelease, untilNoStandby } from '../engines/postgresql/waits';
 import { Fixture } from '../fixture/fixture';
 import { renewCertificate } from '../fixture/secrets';
 
@@ -141,7 +141,7 @@ describe('with failover', () => {
     const { primary, synchronous, other } = await rolesOf(site);
     const standbys = [synchronous, other].map((name) => site.cluster.pod(name));
     for (const standby of standbys) standby.setCutOff(true);
-    await untilAnswer(site, primary, "SELECT current_setting('synchronous_standby_names') = ''", 't');
+    await untilNoStandby(site, primary);
     await type(`kubectl cordon ${ALL_NODES}`);
     await site.cluster.delete(primary, 0);
     for (const standby of standbys) standby.setCutOff(false);

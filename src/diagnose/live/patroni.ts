@@ -60,6 +60,14 @@ export function storedParameters(live: LiveObjects, workload: Workload): JsonObj
   return objectOrEmpty(fieldAt(config, ['postgresql', 'parameters']));
 }
 
+/** Whether commits wait while no standby is synchronous. Undefined if the input lacks the dynamic configuration. */
+export function isStrict(live: LiveObjects, workload: Workload): boolean | undefined {
+  const config = annotationOf(storeOf(live, workload, 'config') ?? {}, 'config');
+  return config === undefined
+    ? undefined
+    : /^(?:true|on|yes|1)$/i.test(String(objectIn(config).synchronous_mode_strict));
+}
+
 /** Whether somebody has run `patronictl pause`. An upgrade pauses Patroni too, and ends that by itself. */
 export function isPausedByHand(live: LiveObjects, workload: Workload, mayUpgrade: boolean): boolean {
   const config = storeOf(live, workload, 'config');

@@ -46,7 +46,7 @@ function signOfNoPrimary(live: LiveObjects, { name, namespace, pods }: Workload)
 }
 
 /** Whether a server has been up and unchanged for longer than a failover takes. */
-function isAtRest({ now }: LiveObjects, pod: JsonObject): boolean {
+export function isAtRest({ now }: LiveObjects, pod: JsonObject): boolean {
   const { hasStarted = false, runsSince = NaN } = serverContainer(pod) ?? {};
   return hasStarted && !isTerminating(pod) && now - Math.max(runsSince, readinessChangedAt(pod)) >= RECENT;
 }

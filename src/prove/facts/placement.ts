@@ -1,6 +1,6 @@
 /** The pods that stay ready when one node or zone stops, in each placement that the required rules allow. */
 import { against, describedNodes, type Finder, type Finding, lostPlace, type Question, read, unknown } from './fact';
-import { votersOf } from './replication';
+import { replicationOf, votersOf } from './replication';
 import { afterLossNow } from './running';
 import { assumedNodes, assumedStaticClass, unknownRules } from './usable-places';
 import { inProse, plural } from '../../base/format';
@@ -69,11 +69,17 @@ interface Need {
   readonly pods: number;
   /** Present if a majority of so many members has to stay. */
   readonly voters?: number;
+  /** Present if the number of pods needs a reason. */
+  readonly because?: string;
 }
 
 /** A probe that asks for a quorum fails on the other pods too. */
 function needOf({ stated, subject, manifests }: Question): Need {
-  if (stated.pods === undefined) return { pods: 1, voters: votersOf(subject, manifests) };
+  if (stated.pods === undefined) {
+    return replicationOf(subject, manifests)?.form.needsStandby
+      ? { pods: 2, because: 'commits wait without a standby' }
+      : { pods: 1, voters: votersOf(subject, manifests) };
+  }
   return { pods: stated.pods, voters: subject.readiness.model === READY_MAJORITY ? subject.quorum : undefined };
 }
 
@@ -96,7 +102,7 @@ function limited({ subject }: Question, place: Place, fullest: Fullest): Finding
 const limitWithin = (spared: number, { subject, manifests }: Question, place: Place): Fullest | undefined =>
   [false, true].map((mayAssume) => fullestOf(place, subject, manifests, mayAssume)).find(({ most }) => most <= spared);
 
-function refuted(question: Question, place: Place, { pods: needed, voters }: Need, spared: number): Finding {
+function refuted(question: Question, place: Place, { pods: needed, voters, because }: Need, spared: number): Finding {
   const { subject, manifests } = question;
   const pods = fewestPods(subject);
   const ground = groundOfServers(subject, manifests, pods);
@@ -117,7 +123,10 @@ function refuted(question: Question, place: Place, { pods: needed, voters }: Nee
   // The pods can be placed in any order, so the voters can be among the pods that are lost.
   const isLost = (node: ClusterNode): number => Number(nameOfPlace(place, node) === found.name);
   const placed = needsVoters ? [...found.placed].sort((a, b) => isLost(b) - isLost(a)) : found.placed;
-  const outcome = left >= needed ? `the other pods have no majority of ${voters}` : `${left} of ${pods} pods are left`;
+  const outcome =
+    left >= needed
+      ? `the other pods have no majority of ${voters}`
+      : `${left} of ${pods} pods are left${because && left > 0 ? `, and ${because}` : ''}`;
   const placement = { lost: found.name, pods: podsOn(placed, subject, place) };
   const why = `the required rules allow ${describePlacement(placement, place)}. Without ${found.name}, ${outcome}`;
   const guess = place === 'zone' && ground.guessesZones ? ['the zones of the nodes that the manifests name'] : [];

@@ -14,7 +14,7 @@ const areText = (pods: readonly PlacedPod[]): string =>
 
 /** @param voters present if a majority of the first so many pods has to stay */
 export function afterLossNow(
-  { pods: needed, voters }: { readonly pods: number; readonly voters?: number },
+  { pods: needed, voters, because }: { readonly pods: number; readonly voters?: number; readonly because?: string },
   place: Place,
   ready: readonly PlacedPod[],
   { name, start, replicas }: Pick<Subject, 'name' | 'start' | 'replicas'>,
@@ -22,8 +22,9 @@ export function afterLossNow(
   const sources = ['the running pods'];
   const votes = (pod: PlacedPod): boolean => Number(pod.name.slice(name.length + 1)) - start < voters!;
   function lackOf(left: readonly PlacedPod[]): string | undefined {
+    if (left.length === 0 && needed > 0) return 'no pod would be ready';
     if (left.length < needed)
-      return `${left.length === 0 ? 'no pod' : `only ${plural(left.length, 'pod')}`} would be ready`;
+      return `only ${plural(left.length, 'pod')} would be ready${because ? `, and ${because}` : ''}`;
     const hasMajority = voters === undefined || 2 * left.filter(votes).length > voters;
     return hasMajority ? undefined : `the ready pods would be no majority of ${voters}`;
   }

@@ -32,6 +32,8 @@ export interface Form extends Readonly<Partial<Record<Risk, Gap>>> {
   readonly failsOverFrom?: number;
   /** The servers that have an acknowledged write: two, a majority, two of a few that hold its shard, or all. */
   readonly copies: 'two' | 'majority' | 'shard' | 'all';
+  /** Whether commits wait while only the primary is left. */
+  readonly needsStandby?: boolean;
   /** With fewer servers, ordinal 0 has data that no other has. @default 2 */
   readonly redundantFrom?: number;
   /** The part of the data for which clients choose the number of copies, unless `condition` names that number. */
@@ -61,6 +63,7 @@ interface Server {
   /** The configuration of Patroni. It is empty if the manifests do not show it. */
   readonly patroni?: JsonObject;
   readonly isStandalone: boolean;
+  readonly replicas: number;
   /** In lower case. */
   readonly setting: (name: string) => string | undefined;
 }
@@ -76,7 +79,7 @@ const settingGap = (name: string, value?: string): Gap => ({
 const isOn = (value: Json | undefined): boolean => /^(?:true|on|yes|1|quorum)$/i.test(String(value));
 
 /** https://patroni.readthedocs.io/en/latest/replication_modes.html */
-function withPatroni(patroni: JsonObject): Partial<Form> {
+function withPatroni(patroni: JsonObject, { replicas, setting }: Server): Partial<Form> {
   const [dcs, tags] = [fieldAt(patroni, ['bootstrap', 'dcs']), objectOrEmpty(patroni.tags)];
   const { synchronous_mode: mode, synchronous_mode_strict: strict, pause } = objectOrEmpty(dcs);
   const better = "write synchronous_mode: true in bootstrap.dcs of Patroni's settings";
@@ -85,9 +88,14 @@ function withPatroni(patroni: JsonObject): Partial<Form> {
     String(tags.failover_priority) === '0' && 'failover_priority',
     isOn(pause) && 'pause',
   ].find(Boolean);
+  // Our pods switch strict mode on from this number of servers. Those of release 1.7.0 and earlier never do.
+  const isStrict = isOn(strict) || replicas >= Number(patroni.strict_from);
+  const commit = setting('synchronous_commit');
+  const needsStandby = isStrict && commit !== 'local' && !isOff(commit);
   return {
+    needsStandby,
     // In strict mode, the new primary commits only with a standby of its own.
-    failsOverFrom: isOn(strict) ? 3 : 2,
+    failsOverFrom: needsStandby ? 3 : 2,
     ...(stopping && {
       noFailover: { why: `Patroni has the setting ${stopping}`, better: `remove the setting ${stopping}` },
     }),
@@ -97,13 +105,14 @@ function withPatroni(patroni: JsonObject): Partial<Form> {
   };
 }
 
-function postgresql({ patroni, isStandalone, setting }: Server): Form {
+function postgresql(server: Server): Form {
+  const { patroni, isStandalone, setting } = server;
   const common = {
     copies: 'two',
     archiveTimeout: parseNumber(setting('archive_timeout') ?? '0', 's') || 0,
     canArchive: !isStandalone,
   } as const;
-  if (patroni !== undefined) return { ...common, ...withPatroni(patroni), name: 'postgresql with failover' };
+  if (patroni !== undefined) return { ...common, ...withPatroni(patroni, server), name: 'postgresql with failover' };
   const fixed = { ...common, volumeStep: FOLLOW_LOG };
   if (setting('synchronous_standby_names') && setting('synchronous_commit') !== 'local')
     return { ...fixed, name: 'synchronous postgresql' };
@@ -244,6 +253,7 @@ function findForm(subject: Subject, manifests: Manifests): Form | undefined {
     hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
     patroni: patroniSettings(subject) === undefined ? undefined : objectOrEmpty(yamlValue(patroniSettings(subject)!)),
     isStandalone: (container.command ?? []).some((word) => word.endsWith('/standalone.sh')),
+    replicas: subject.replicas,
   };
   const shape = (setting: Server['setting']): Form => FORMS[engine]({ ...server, setting }, engine);
   return withSettings({ engine, container, setup: ownSetup(subject, container) }, shape, subject, manifests);
@@ -275,7 +285,7 @@ export function formOfOthers(
 ): Form {
   const patroni = patroniAmong(settingsOf(container, { set: subject.manifest, manifests }));
   const shape = (setting: Server['setting']): Form =>
-    FORMS[engine]({ hasVoters, patroni, isStandalone: false, setting }, engine);
+    FORMS[engine]({ hasVoters, patroni, isStandalone: false, replicas: subject.replicas, setting }, engine);
   return ofOthers({ engine, container }, shape, subject, manifests);
 }
 

@@ -192,7 +192,10 @@ function loseZone(database: Database): Kept {
     const better = most >= servers ? SPREAD : ONE_EACH;
     return restored(database, { why: 'one zone may have all copies', better, takesClaims: true });
   }
-  const recovery = 'follow the logs of the other servers, if they stop';
+  const recovery =
+    form.needsStandby && servers - most < 2
+      ? 'make the last server the primary, and give it a standby or let it commit alone'
+      : 'follow the logs of the other servers, if they stop';
   if (isMinority && form.copies === 'shard') return { ...afterFailover(form), acts: 'you', recovery };
   const gap = form.unreplicated ?? { why: `one zone may have ${most} servers`, better: ONE_EACH };
   return { ...fate(gap), keptBy: 'copies', acts: 'you', recovery };

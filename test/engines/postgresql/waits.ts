@@ -24,6 +24,10 @@ export function untilStreaming(database: Fixture, standbys = database.pods.lengt
   return untilAnswer(database, database.pods[0], sql, String(standbys));
 }
 
+/** Waits until a primary of three servers has given its standbys up, so that its commits wait. */
+export const untilNoStandby = (database: Fixture, primary: string): Promise<void> =>
+  untilAnswer(database, primary, 'SHOW synchronous_standby_names', 'no_standby_is_synchronous');
+
 export async function untilRelease(database: Fixture, major: string): Promise<void> {
   await untilAnswer(database, database.pods, "SELECT current_setting('server_version_num')::int / 10000", major);
   await database.settled();

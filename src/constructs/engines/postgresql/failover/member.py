@@ -1,5 +1,6 @@
 # `member.py prepare` decides whether Patroni may start on this volume, and writes its configuration.
-# `member.py update PID` gives the running Patroni the parameters, and what follows the Secrets, claim and primary.
+# `member.py update PID` gives the running Patroni the parameters, and what follows the Secrets, claim, primary
+# and number of servers.
 # `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
 # `member.py is-replaceable` succeeds if the database takes writes without this member.
@@ -18,6 +19,7 @@ import base64, contextlib, hashlib, logging, shutil, signal, socket
 
 #include store.py
 #include follow-primary.py
+#include strict-mode.py
 
 FIRST = os.environ['PRIMARY']
 CLOSED = Path(f'{DATA}.closed')
@@ -164,6 +166,8 @@ def share_settings():
             end_pause(annotations, shared)
 
     edit_config(edit)
+    # Only for a new store: the start of a pod must not end the choice of an administrator.
+    wanted[STRICT] = 'strict_from' in settings and wants_strict_mode(Path(REPLICAS_FILE).read_text())
 
 def write_settings():
     if not (DATA / 'PG_VERSION').exists():
@@ -272,6 +276,7 @@ def update(patroni):
         save_settings()
         reload(patroni)
     edit_config(lambda _, shared: shared['postgresql']['parameters'].update(sizes))
+    keep_strict_mode()
     if 'certfile' in settings['restapi']:
         # Patroni looks for a renewed certificate only in a round without other changes: reload_config in __main__.py.
         time.sleep(12 if is_changed else 0)

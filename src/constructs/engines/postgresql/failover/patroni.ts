@@ -83,6 +83,12 @@ const SHARED_SETTINGS = {
 };
 
 /**
+ * From this number of servers on, commits wait while no standby is left: strict-mode.py. With two servers, each restart
+ * would stop the writes. Patroni ignores the key.
+ */
+const STRICT_MODE = { strict_from: 3 };
+
+/**
  * A rollout waits for a standby that still has much WAL to receive. The lag of its replay does not count, because each
  * long query holds that up: https://patroni.readthedocs.io/en/latest/rest_api.html#health-check-endpoints
  */
@@ -221,7 +227,11 @@ export class Patroni extends Postgresql {
         ZONE_FILE: ZONE_VALUES.zone_file,
         ZONE_LABEL: ZONE_VALUES.zone_label,
       }),
-      'patroni.sh': script('postgresql/failover/patroni.sh', { slot_limit_file: SLOT_LIMIT_FILE, ...PARAMETER_FILES }),
+      'patroni.sh': script('postgresql/failover/patroni.sh', {
+        slot_limit_file: SLOT_LIMIT_FILE,
+        replicas_file: REPLICAS_FILE,
+        ...PARAMETER_FILES,
+      }),
       'watch-member.sh': script('postgresql/failover/watch-member.sh', {
         scope_label: SCOPE_LABEL,
         slot_limit_file: SLOT_LIMIT_FILE,
@@ -301,6 +311,7 @@ export class Patroni extends Postgresql {
       // Members reach each other's API by address, which the certificate does not have.
       ...(request.tls ? { ctl: { cacert, certfile, keyfile, insecure: true } } : {}),
       watchdog: { mode: 'off' },
+      ...STRICT_MODE,
       bootstrap: { dcs: this.sharedSettings(shared) },
       postgresql: {
         listen: `*:${PORT}`,

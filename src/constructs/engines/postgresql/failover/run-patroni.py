@@ -1,18 +1,21 @@
-# Runs Patroni with three additions. After a failed start of the server, the error of the next attempt is kept for
+# Runs Patroni with four additions. After a failed start of the server, the error of the next attempt is kept for
 # watch-member.sh. Its sessions get the options in the variable OWN_SESSION, so that no parameter of the
-# user fails its queries. And a primary that cannot renew its lock closes its watch of the ConfigMaps.
+# user fails its queries. In strict mode, only the standby that Patroni has chosen confirms a commit. And a primary that
+# cannot renew its lock closes its watch of the ConfigMaps.
 #
 # An open watch outlives its token and its Role. Patroni would see its own lock expire there, and fail its readiness
 # although `failsafe_mode` keeps it the primary: load_cluster_from_dcs in patroni/ha.py. Without the watch, it acts as
 # it does while the API server is down. Patroni makes the same call after a conflict, and then opens a new watch.
 
-import contextlib, os, subprocess, sys
+import contextlib, os, subprocess, sys, time
 from pathlib import Path
 
 try:
     from patroni import psycopg
     from patroni.__main__ import main
     from patroni.dcs.kubernetes import Kubernetes, KubernetesError
+    from patroni.ha import Ha
+    from patroni.postgresql.config import ConfigWriter
 except ImportError:
     os.execvp('patroni', ['patroni', *sys.argv[1:]])
 
@@ -40,6 +43,25 @@ def connect_with_own_session(*args, **parameters):
                 WHERE current_setting(name, true) IS NOT NULL""")
     return connection
 
+write_param, watch = ConfigWriter.write_param, Ha.watch
+hurry_until = 0
+
+# Without a standby, Patroni writes `*`, so that a base backup or a subscriber would confirm commits. No pod can have
+# the name that takes its place.
+def write_param_without_star(self, name, value):
+    global hurry_until
+    if name == 'synchronous_standby_names':
+        hurry_until = time.monotonic() + 15 if value == '*' else 0
+        value = 'no_standby_is_synchronous' if value == '*' else value
+    write_param(self, name, value)
+
+# After a promotion, commits wait for the round in which Patroni chooses a standby. True begins that round at once.
+def watch_or_hurry(self, timeout):
+    if time.monotonic() >= hurry_until:
+        return watch(self, timeout)
+    watch(self, min(timeout, 0.5))
+    return True
+
 # Passes the log on. When the server has ended, it keeps the last fatal error that is no refusal of a client.
 KEEP_ERROR = r'''
 import re, sys
@@ -63,6 +85,7 @@ def keep_error_of_start():
 
 psycopg.connect = connect_with_own_session
 Kubernetes.update_leader = update_leader_or_close_watch
+ConfigWriter.write_param, Ha.watch = write_param_without_star, watch_or_hurry
 # multiprocessing imports this file again.
 if __name__ == '__main__':
     with contextlib.suppress(OSError):

@@ -139,14 +139,16 @@ fails_to_start() {
 }
 
 # Prints the session at the head of a queue for locks, if its transaction has lasted for half a minute. Advisory locks
-# are meant for waiting. The text of its query stays out, because everybody who may read pods would see it.
+# are meant for waiting, and a commit that waits for a standby cannot be rolled back. The text of its query stays out,
+# because everybody who may read pods would see it.
 blocking_session() {
   sql -h "$socket" -U postgres -d postgres -F ' ' -c "SELECT head.pid, translate(head.usename, ' ' || chr(10), '__'),
       to_char(head.xact_start AT TIME ZONE 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"'), head.state
     FROM pg_stat_activity AS waiting, unnest(pg_blocking_pids(waiting.pid)) AS blocker, pg_stat_activity AS head
     WHERE waiting.wait_event_type = 'Lock' AND waiting.wait_event <> 'advisory' AND waiting.query_start < now() - interval '1s'
     AND head.pid = blocker AND head.backend_type = 'client backend' AND head.xact_start < now() - interval '30s'
-    AND cardinality(pg_blocking_pids(head.pid)) = 0 ORDER BY head.xact_start LIMIT 1" 2> /dev/null
+    AND head.wait_event IS DISTINCT FROM 'SyncRep' AND cardinality(pg_blocking_pids(head.pid)) = 0
+    ORDER BY head.xact_start LIMIT 1" 2> /dev/null
 }
 
 lock_report_file=$memory/lock-refusal
