@@ -39,6 +39,7 @@ import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
 import { newPasswords, rotations } from './database/rotations';
 import { unencryptedClients } from './database/unencrypted-clients';
+import { waitingCommits } from './database/waiting-commits';
 import { secondWriter } from './database/second-writer';
 import { continuousBackups } from './database/continuous-backups';
 import { dumps, initialData } from './database/dumps';
@@ -156,6 +157,7 @@ const RULES: readonly Rule[] = [
   becomesDisposable,
   objectRule(stoppedBackups),
   lostWatch,
+  waitingCommits,
 
   // Pods that do not start, or that nobody reaches.
   lostItems,

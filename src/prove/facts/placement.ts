@@ -76,7 +76,8 @@ interface Need {
 /** A probe that asks for a quorum fails on the other pods too. */
 function needOf({ stated, subject, manifests }: Question): Need {
   if (stated.pods === undefined) {
-    return replicationOf(subject, manifests)?.form.needsStandby
+    // Of two servers, the fact `failover` says why they are too few.
+    return replicationOf(subject, manifests)?.form.needsStandby && subject.replicas > 2
       ? { pods: 2, because: 'commits wait without a standby' }
       : { pods: 1, voters: votersOf(subject, manifests) };
   }

@@ -1,7 +1,8 @@
 /**
  * PostgreSQL with failover. Assumptions about Patroni: with its store, it promotes only a member that has each
  * acknowledged write, and the last timeline. Without one, it promotes any member that has data, to a new timeline.
- * It rewinds or copies all others.
+ * It rewinds or copies all others. In strict mode, which three servers have, the primary acknowledges a write only
+ * together with a standby that follows it: postgresql/strict-mode.suite.ts.
  */
 
 import { Texts } from '../files';
@@ -75,12 +76,22 @@ function loseStore(server: Server): void {
   server.world.store = '';
 }
 
+/** Patroni can have chosen any standby that follows the primary. Without one, commits wait. */
+function writes(primary: Server): Step[] {
+  const standbys = primary.others.filter(
+    (other) => other.phase === 'runs' && primary.reaches(other) && other.data === primary.data,
+  );
+  return standbys.map(({ name, ordinal }) => ({
+    label: `takes a write, which ${name} confirms`,
+    act: (next) => next.world.acknowledge([next, next.world.servers[ordinal]]),
+  }));
+}
+
 function steps(server: Server): Step[] {
   if (server.world.cutOff === server.ordinal) return [{ label: 'cannot reach the API server', act: () => {} }];
   const fault: Step = { label: 'and all others lose their pods and ConfigMaps', act: loseStore, kind: 'fault' };
   if (server.phase === 'runs') return [{ label: 'runs Patroni', act: runPatroni }, fault];
-  if (server.phase === 'primary')
-    return [{ label: 'takes a write', act: (next) => next.world.acknowledge([next]) }, fault];
+  if (server.phase === 'primary') return [...writes(server), fault];
   return [{ label: 'runs member.py', act: prepare }, fault];
 }
 

@@ -60,7 +60,7 @@ const untilStrict = (expected: boolean): Promise<void> =>
 async function diagnosis(): Promise<{ state: string; commands: string[] }> {
   const get = snippet('how-to/on-call', 'kubectl get po,', { ' | npx --no cdk8s-stateful diagnose': '' });
   const live = Buffer.from(await cluster.type(get));
-  const { out } = runCli(['diagnose', '--format', 'json'], CORE, { stdin: () => live, now: () => Date.now() / 1000 });
+  const { out } = runCli(['diagnose', '--output', 'json'], CORE, { stdin: () => live, now: () => Date.now() / 1000 });
   const { state, steps = [] } = JSON.parse(out).sets.find(({ name }: any) => name === 'shop');
   return { state, commands: steps.flatMap(({ command = [] }: any) => command) };
 }
@@ -159,6 +159,19 @@ test('after a power cut of all servers, the first one commits nothing alone', as
   cluster.bringBack(...standbys);
   expect(await answer).toMatchObject(ACKNOWLEDGED);
   expect((await execute(cluster, primary, 'SELECT count(*) FROM rows')).stdout.trim()).toBe(String(rows));
+});
+
+test('a scale-down by hand ends the wait, and a scale-up brings it back', async () => {
+  const [primary] = await patroniRoles(database);
+  if (primary !== 'shop-0') await database.ask(0, 'patronictl failover --force --candidate shop-0');
+  await cluster.until('shop-0 is the primary', async () => (await patroniRoles(database))[0] === 'shop-0');
+  await loseStandbys();
+  const { answer } = await waitingCommit('shop-0');
+  await cluster.type('kubectl scale statefulset/shop --replicas=1');
+  expect(await answer).toMatchObject(ACKNOWLEDGED);
+  cluster.bringBack(...PODS);
+  await cluster.type('kubectl scale statefulset/shop --replicas=3');
+  await untilStrict(true);
 });
 
 test('one server commits alone, also while it gets two standbys', async () => {

@@ -21,7 +21,8 @@ export interface PostgresqlOptions {
   /**
    * Automatic failover with Patroni: a standby replaces a lost primary in about half a minute, without losing an
    * acknowledged write. An init container copies Patroni into the pod, and the servers get a Role for the Kubernetes
-   * API. Each commit waits for one standby. If none is left, the primary commits alone. These options choose its images.
+   * API. Each commit waits for one standby. If none is left, commits wait, and with fewer than three servers the primary
+   * commits alone. These options choose its images.
    *
    * @default - `{}`, unless the server is `standalone`
    * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/engines/postgresql.md#failover

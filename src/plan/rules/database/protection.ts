@@ -125,12 +125,14 @@ const lostFailover = ({ before, after, surroundings }: Edit): Lost | undefined =
     ? ['failover', 'when a server or its node fails, writes can stop until it is back']
     : undefined;
 
-function lostServers({ before, after }: Edit): Lost | undefined {
+function lostServers({ before, after, surroundings }: Edit): Lost | undefined {
   if (after.replicas >= before.replicas) return undefined;
   const name = plural(before.replicas - after.replicas, before.quorum === undefined ? 'standby' : 'member');
+  if (after.replicas === 1) return [name, 'one server remains, so each restart is an outage'];
+  const isAlone = readForm(before, surroundings.before)?.needsStandby && after.replicas === 2;
   return [
     name,
-    after.replicas === 1 ? 'one server remains, so each restart is an outage' : `${after.replicas} servers remain`,
+    `${after.replicas} servers remain${isAlone ? ', and the primary commits alone while its standby is down' : ''}`,
   ];
 }
 

@@ -1,6 +1,7 @@
 # `member.py prepare` decides whether Patroni may start on this volume, and writes its configuration.
 # `member.py update PID` gives the running Patroni the parameters, and what follows the Secrets, claim, primary
 # and number of servers.
+# `member.py strict-mode` only switches synchronous_mode_strict, which `update` does too.
 # `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
 # `member.py is-replaceable` succeeds if the database takes writes without this member.
@@ -363,6 +364,8 @@ elif sys.argv[1] == 'report':
     api(f'pods/{POD}', {'metadata': {'annotations': {REFUSAL_ANNOTATION: sys.argv[2] or None}}})
 elif sys.argv[1] == 'backups':
     api(f'pods/{POD}', {'metadata': {'annotations': {BACKUP_STATE_ANNOTATION: sys.argv[2]}}})
+elif sys.argv[1] == 'strict-mode':
+    keep_strict_mode()
 elif sys.argv[1] == 'update':
     update(int(sys.argv[2]))
 else:

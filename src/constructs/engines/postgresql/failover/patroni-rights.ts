@@ -27,6 +27,8 @@ export function allowPatroni(workload: StatefulWorkload, replicas: number): void
       verbs: ['get', 'patch'],
       resourceNames: STORE.map((key) => `${workload.name}-${key}`),
     },
+    // For strict-mode.py.
+    { apiGroups: ['apps'], resources: ['statefulsets'], verbs: ['get'], resourceNames: [workload.name] },
   ];
   const role = new kplus.k8s.KubeRole(workload, 'Role', {
     metadata,

@@ -30,11 +30,11 @@ def save_settings():
 def bracketed(address):
     return f'[{address}]' if ':' in address else address
 
-def api(path, patch=None):
+def api(path, patch=None, group='api/v1'):
     host = bracketed(os.environ['KUBERNETES_SERVICE_HOST'])
     token = (ACCOUNT / 'token').read_text()
     request = urllib.request.Request(
-        f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}/api/v1/namespaces/{NAMESPACE}/{path}",
+        f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}/{group}/namespaces/{NAMESPACE}/{path}",
         data=patch and json.dumps(patch).encode(), method='PATCH' if patch else 'GET',
         headers={'Authorization': f'Bearer {token}', 'Content-Type': 'application/merge-patch+json'})
     context = ssl.create_default_context(cafile=ACCOUNT / 'ca.crt')

@@ -187,11 +187,19 @@ publish_refusal() {
 }
 withdraw_refusal() { if [ -n "${last_refusal:-}" ]; then clear_refusal; publish_refusal; fi; }
 
+# If the standbys are gone already, a `kubectl scale` changes nothing that accounts.sh watches.
+follow_scale_down() {
+  if grep -qsE "^synchronous_standby_names = '(no_standby_is_synchronous|[*])'" "$PGDATA/postgresql.conf"; then
+    python3 "$here/member.py" strict-mode
+  fi
+}
+
 last_segment='' stalled_rounds=0 unmarked_rounds=0 down_rounds=0
 echo 'that of the last container' > "$published_file"
 backup_state='' backup_state_at=0
 rm -rf "$PGDATA.new" "$down_file" "$error_file"
 while sleep 10; do
+  follow_scale_down
   drop_unusable_slots
   if is_full; then
     report_full_volume
