@@ -40,6 +40,8 @@ function diagnosed({ strict, hasStandby = false, down = 0, commit, isOfEarlierRe
     for (const container of status.containerStatuses) container.ready = false;
   }
   set.status.readyReplicas = set.status.availableReplicas = 3 - down;
+  // The last pod of the recording has only just become ready.
+  delete set.spec.minReadySeconds;
   if (!hasStandby) delete sync.sync_standby;
   const diagnosis = diagnosisOf(objects);
   expectValid(diagnosis);
@@ -52,8 +54,8 @@ test.each([0, 2])('commits wait while %d standbys are not ready, and none is syn
   const { state, text, wayOut, primary } = diagnosed({ strict: true, down });
   expect(state).not.toBe('SETTLED');
   expect(text).toContain('has no synchronous standby, so its commits wait');
-  const command = `exec ${primary} -c postgresql -- patronictl edit-config --force --set synchronous_mode_strict=false`;
-  expect(wayOut).toEqual([expect.stringContaining(command)]);
+  const command = `exec ${primary} -c postgresql .*-- patronictl edit-config --force --set synchronous_mode_strict=false$`;
+  expect(wayOut).toEqual([expect.stringMatching(command)]);
 });
 
 test.each([0, 2])('after the way out, with %d standbys that are not ready, the primary commits alone', (down) => {

@@ -18,8 +18,7 @@ function manifests({ replicas = 3, zones = 3, parameters = {}, library = present
     replicas,
     storage: Size.gibibytes(10),
     topologySpreadConstraints: [{ topology: { key: 'topology.kubernetes.io/zone' }, minDomains: zones }],
-    guarantees: [library.Guarantee.survives(library.Outage.ZONE)],
-  });
+  }).require(library.Guarantee.survives(library.Outage.ZONE));
   return Yaml.stringify(...Testing.synth(chart));
 }
 

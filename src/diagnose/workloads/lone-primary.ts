@@ -54,12 +54,12 @@ export function withLonePrimary(live: LiveObjects, workload: Workload, found: Fi
     ],
     proof: proof && { states: proof.states, everyOrder: proof.everyOrder },
   };
-  // The cause stays in the first line.
-  if (found.state === 'STUCK' || found.state === 'MOVES')
+  // The cause stays in the first line. A database that is getting its first standbys commits alone, too.
+  if (found.state === 'STUCK' || (found.state === 'MOVES' && !strict))
     return { ...amended, why: [...(found.why ?? []), `it ${what}`, why] };
   return {
     ...amended,
-    state: workload.pods.every((pod) => isAtRest(live, pod)) ? 'STUCK' : 'UNDECIDED',
+    state: found.state !== 'MOVES' && workload.pods.every((pod) => isAtRest(live, pod)) ? 'STUCK' : 'UNDECIDED',
     what,
     why: [
       `${why}; after a switchover or a restart, ask again in a minute`,
