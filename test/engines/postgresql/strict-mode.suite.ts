@@ -45,7 +45,8 @@ const ACKNOWLEDGED = { status: 0, stderr: '' };
 async function firstStandbyNames(pod: string): Promise<string> {
   const sql = "SELECT 'names:' || current_setting('synchronous_standby_names') WHERE NOT pg_is_in_recovery()";
   const poll = `until psql -XAt -U postgres -c "${sql}" 2> /dev/null | grep .; do sleep 0.05; done`;
-  const output = await cluster.untilSucceeds(`${pod} is a primary`, () => database.run(pod, poll, 120));
+  const attempt = () => cluster.exec(pod, 'postgresql', ['sh', '-c', poll], 120);
+  const output = await cluster.untilSucceeds(`${pod} is a primary`, attempt);
   return output.trim().slice('names:'.length);
 }
 
@@ -73,7 +74,7 @@ async function loseStandbys(): Promise<string[]> {
 }
 
 test('a new database waits for a standby from its first moment', async () => {
-  const [names] = await Promise.all([firstStandbyNames('shop-0'), database.start()]);
+  const [, names] = await Promise.all([database.start(), firstStandbyNames('shop-0')]);
   expect(names).toMatch(/^no_standby_is_synchronous$|shop-[12]/);
   await ask(cluster, 'shop-0', 'CREATE TABLE rows (id int)');
 });
