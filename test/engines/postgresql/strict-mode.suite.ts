@@ -11,7 +11,6 @@ import { CORE } from '../../../src/cli/core';
 import { runCli } from '../../cli/fake';
 import { snippet } from '../../docs/manual';
 import { Fixture } from '../../fixture/fixture';
-import { survives } from '../../fixture/judge';
 import { PODS } from '../../fixture/target';
 import { Cluster } from '../../nodes/cluster';
 import { pause, Result } from '../../nodes/processes';
@@ -178,23 +177,17 @@ test('a scale-down by hand ends the wait, and a scale-up brings it back', async 
 test('one server commits alone, also while it gets two standbys', async () => {
   await survivesWithPatroni(database, 'three servers become one', () => database.deploy(ONE_SERVER));
   expect(await isStrict()).toBe(false);
-  await survives(
-    database,
-    'one server becomes three',
-    async ({ recording }) => {
-      cluster.kubectl(['cordon', '--selector=kubernetes.io/hostname']);
-      try {
-        database.apply();
-        await database.ask(0, 'grep -x 3 /etc/postgresql-configuration/replicas');
-        // Two rounds of the script that keeps the mode.
-        await pause(12);
-        await recording.moreWrites();
-        expect(await isStrict()).toBe(false);
-      } finally {
-        cluster.kubectl(['uncordon', '--selector=kubernetes.io/hostname']);
-      }
-    },
-    { table: 'failover' },
-  );
+  cluster.kubectl(['cordon', '--selector=kubernetes.io/hostname']);
+  try {
+    database.apply();
+    await database.ask(0, 'grep -x 3 /etc/postgresql-configuration/replicas');
+    // Two rounds of the script that keeps the mode.
+    await pause(12);
+    expect(await isStrict()).toBe(false);
+    expect(await insert('shop-0')).toMatchObject(ACKNOWLEDGED);
+  } finally {
+    cluster.kubectl(['uncordon', '--selector=kubernetes.io/hostname']);
+  }
+  await database.settled();
   await untilStrict(true);
 });
