@@ -5,6 +5,8 @@ import { commandsOf, promisedObjects, verdictsOf } from './promised';
 interface Situation {
   /** The value in Patroni's store. */
   readonly strict?: boolean;
+  /** Further changes of `patronictl edit-config`. */
+  readonly edits?: object;
   readonly hasStandby?: boolean;
   /** The number of standbys that are not ready, the synchronous one last. */
   readonly down?: number;
@@ -18,7 +20,7 @@ function editJson(holder: any, key: string, edit: (value: any) => unknown): void
   holder[key] = JSON.stringify(value);
 }
 
-function diagnosed({ strict, hasStandby = false, down = 0, commit, isOfEarlierRelease }: Situation) {
+function diagnosed({ strict, edits, hasStandby = false, down = 0, commit, isOfEarlierRelease }: Situation) {
   const objects = promisedObjects('production');
   const find = (kind: string, name: string) =>
     objects.find((each) => each.kind === kind && each.metadata.name === name);
@@ -32,7 +34,7 @@ function diagnosed({ strict, hasStandby = false, down = 0, commit, isOfEarlierRe
     });
   }
   editJson(find('ConfigMap', 'orders-config').metadata.annotations, 'config', (config) => {
-    config.synchronous_mode_strict = strict;
+    Object.assign(config, { synchronous_mode_strict: strict }, edits);
   });
   const other = ['orders-0', 'orders-1', 'orders-2'].find((name) => ![sync.leader, sync.sync_standby].includes(name));
   for (const { status } of [other, sync.sync_standby].slice(0, down).map((name) => find('Pod', name))) {
@@ -68,6 +70,8 @@ test.each([0, 2])('after the way out, with %d standbys that are not ready, the p
 test.each<[string, Situation]>([
   ['a synchronous standby', { strict: true, hasStandby: true }],
   ['local commits', { strict: true, commit: 'local' }],
+  ['synchronous_mode off', { strict: true, edits: { synchronous_mode: false } }],
+  ['stored local commits', { strict: true, edits: { postgresql: { parameters: { synchronous_commit: 'local' } } } }],
   ['pods of release 1.7.0', { isOfEarlierRelease: true }],
 ])('with %s, no commit waits', (_, situation) => {
   expect(diagnosed(situation)).toMatchObject({ state: 'SETTLED', wayOut: [] });

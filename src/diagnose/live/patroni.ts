@@ -60,12 +60,17 @@ export function storedParameters(live: LiveObjects, workload: Workload): JsonObj
   return objectOrEmpty(fieldAt(config, ['postgresql', 'parameters']));
 }
 
-/** Whether commits wait while no standby is synchronous. Undefined if the input lacks the dynamic configuration. */
+const isOn = (value: unknown): boolean => /^(?:true|on|yes|1|quorum)$/i.test(String(value));
+
+/**
+ * Whether commits wait while no standby is synchronous. Undefined if the input lacks the dynamic configuration, or if
+ * somebody has switched synchronous replication off there.
+ */
 export function isStrict(live: LiveObjects, workload: Workload): boolean | undefined {
-  const config = annotationOf(storeOf(live, workload, 'config') ?? {}, 'config');
-  return config === undefined
-    ? undefined
-    : /^(?:true|on|yes|1)$/i.test(String(objectIn(config).synchronous_mode_strict));
+  const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
+  const commit = String(storedParameters(live, workload).synchronous_commit ?? 'on');
+  const isSynchronous = isOn(config.synchronous_mode) && (isOn(commit) || commit.startsWith('remote_'));
+  return isSynchronous ? isOn(config.synchronous_mode_strict) : undefined;
 }
 
 /** Whether somebody has run `patronictl pause`. An upgrade pauses Patroni too, and ends that by itself. */
