@@ -16,6 +16,7 @@ import { Cluster } from '../../nodes/cluster';
 import { pause, Result } from '../../nodes/processes';
 
 const WAITING = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+const LOGIN = 'PGUSER=replicator PGPASSWORD="$(cat /accounts/admin/replication-password)"';
 
 let database: Fixture;
 let cluster: Cluster;
@@ -85,14 +86,14 @@ test('without standbys, commits wait until one returns, and no other reader of t
   // It lasts longer than the watch for a server that hangs waits.
   const receiver = database.run(
     primary,
-    'timeout 35 pg_receivewal -U replicator -D "$(mktemp -d -p /dev/shm)" --synchronous',
+    `${LOGIN} timeout 35 pg_receivewal -w -D "$(mktemp -d -p /dev/shm)" --synchronous`,
   );
   const hasFlushed = `SELECT sync_state FROM pg_stat_replication WHERE application_name = 'pg_receivewal'
     AND flush_lsn >= pg_current_wal_flush_lsn()`;
   await untilAnswer(database, primary, hasFlushed, 'async');
   const copy = await database.run(
     primary,
-    'pg_basebackup -U replicator -D "$PGDATA.test" -c fast && rm -r "$PGDATA.test"',
+    `${LOGIN} pg_basebackup -w -D "$PGDATA.test" -c fast && rm -r "$PGDATA.test"`,
   );
   expect(copy).toMatchObject({ status: 0 });
   await receiver;
