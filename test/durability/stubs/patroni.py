@@ -38,6 +38,7 @@ urllib.request = types.SimpleNamespace(
     build_opener=lambda *_: types.SimpleNamespace(open=urlopen),
 )
 sys.modules['urllib.request'] = urllib.request
+urllib.error = types.SimpleNamespace(HTTPError=type('HTTPError', (OSError,), {}))
 sys.modules['ssl'] = types.SimpleNamespace(create_default_context=lambda **_: None)
 sys.modules['socket'] = types.SimpleNamespace(getaddrinfo=lambda *_: [[0, 0, 0, 0, ['10.0.0.1']]])
 time.sleep = sleep
