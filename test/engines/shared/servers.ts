@@ -179,7 +179,7 @@ const STEPS = {
   'cqlsh': () =>
     'python3 -m pip install --quiet --root-user-action=ignore --target . --python-version 3.11 --only-binary :all: cqlsh==6.2.2',
   /** ClickHouse's engine without its server. */
-  'chdb': () => 'python3 -m pip install --quiet --disable-pip-version-check --no-deps --target=. chdb-core==26.11.1',
+  'chdb': () => 'python3 -m pip install --quiet --disable-pip-version-check --no-deps --target=. chdb-core==26.12.0',
   'javaagent': () =>
     `mvn -q -B dependency:copy -Dartifact=io.opentelemetry.javaagent:opentelemetry-javaagent:${RELEASES_OF_HELPERS['opentelemetry-javaagent']} -DoutputDirectory=. -Dmdep.stripVersion`,
   'opensearch': () => opensearch('opensearch/pom.xml', '3.4.0', '25.0.2.1', 'Netty4ModulePlugin'),
