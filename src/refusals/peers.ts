@@ -148,6 +148,20 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'primary-unconfirmed',
+    awaitsPeers: true,
+    problem:
+      '$POD_NAME was without its replicas, and may have been replaced. ' +
+      'It refuses writes until a majority of the Sentinels confirms or replaces it.',
+    steps: [
+      { text: 'Bring the other servers back.' },
+      {
+        text: 'If most of them are lost and cannot run, confirm it yourself. Writes that only they have are lost:',
+        command: `${EXEC} touch $consent`,
+      },
+    ],
+  },
+  {
     id: 'primary-scaled-away',
     problem:
       '$POD_NAME is the only server, and accepts no writes: it follows $followed, ' +

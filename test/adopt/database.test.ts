@@ -402,6 +402,12 @@ describe('Redis', () => {
     expect(argumentsOf(limited)).toMatch(/--maxmemory 150mb(?!.*--maxmemory )/);
   });
 
+  test('syncs each write, unless the chart has chosen otherwise', () => {
+    expect(argumentsOf(rendering('redis-default'))).toContain('--appendfsync always');
+    const fast = changed('redis-default', configuration('redis.conf', 'appendonly yes\nappendfsync everysec'));
+    expect(argumentsOf(fast)).toMatch(/--appendfsync everysec(?!.*--appendfsync )/);
+  });
+
   test('names the commands that ran before the server', () => {
     const objects = rendering('redis-default');
     const { data } = objects.find((each) => each.data?.['start-master.sh']);

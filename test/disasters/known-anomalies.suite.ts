@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { endedAfter } from '../engines/shared/drill';
+import { chooseSpeed } from '../engines/shared/speed';
 import { ClientConfig } from '../fixture/client';
 import { Edit } from '../fixture/example';
 import { Fixture, Target } from '../fixture/fixture';
@@ -32,7 +33,7 @@ async function judged(
 ): Promise<Judgement> {
   const event = expect.getState().currentTestName!;
   let judgement!: Judgement;
-  await endedAfter(new Fixture({ ...target, durable: options }, { losesUnsynced: true }), (database) =>
+  await endedAfter(new Fixture(target, { options, losesUnsynced: true }), (database) =>
     recorded({ table: 'anomalies', server: target.server, event }, async (measured) => {
       await database.start();
       const recording = await database.record(workers);
@@ -73,12 +74,12 @@ test('Galera without a sync at each commit loses answered transactions in a powe
   expect(lost.length).toBeGreaterThan(0);
 });
 
-test('Kafka with its default sync loses answered records in a power cut', async () => {
-  const { lost } = await judged(KAFKA, {}, {}, cutAllPower);
+test('Kafka without a sync of each record loses answered records in a power cut', async () => {
+  const { lost } = await judged(KAFKA, chooseSpeed('kafka'), {}, cutAllPower);
   expect(lost.length).toBeGreaterThan(0);
 });
 
-test('Valkey with its default sync loses answered writes in a power cut, even with WAITAOF', async () => {
-  const { lost } = await judged(VALKEY, {}, { pause: 10 }, cutAllPower);
+test('Valkey with a sync each second loses answered writes in a power cut, even with WAITAOF', async () => {
+  const { lost } = await judged(VALKEY, chooseSpeed('valkey'), { pause: 10 }, cutAllPower);
   expect(lost.length).toBeGreaterThan(0);
 });

@@ -119,6 +119,10 @@ test('Valkey goes on without a majority', () => {
   const join = snippet('reference/engines/valkey', 'sentinels-silent');
   const OVERRIDE = database.find(/\boverride=(\S+)/).replace('$memory', database.find(/^memory=(\S+)/m));
   database.expectPrinted('sentinels-silent', join, { POD_NAME: 'sessions-0', OVERRIDE });
+
+  const confirm = snippet('reference/engines/valkey', 'primary-unconfirmed');
+  const CONSENT = database.find(/\bconsent=(\S+)/).replace('$memory', database.find(/^memory=(\S+)/m));
+  database.expectPrinted('primary-unconfirmed', confirm, { POD_NAME: 'sessions-0', CONSENT });
 });
 
 test.each([

@@ -33,7 +33,7 @@ const CAUSES = {
     replicas-differ replicas-silent other-history members-silent empty-voter no-successor
     sentinels-silent last-server-empty no-primary-to-copy cassandra-volume-full cassandra-rows-without-member
     kafka-copies-away zookeeper-log-lost upgrade-without-room backup-claim-full
-    primary-scaled-away etcd-empty-member etcd-members-not-listed etcd-replacement-waits
+    primary-unconfirmed primary-scaled-away etcd-empty-member etcd-members-not-listed etcd-replacement-waits
     volume-full standby-without-room volume-stalled server-hangs`,
   'an edit during a recovery': 'failover-during-recovery postgresql-not-standalone backup-before-restore',
   'a value that only the server can judge': 'parameter-rejected server-not-started',

@@ -34,7 +34,8 @@ const SERVER: readonly Hazard[] = [
   {
     names: 'appendfsync',
     when: unlessCache(isNo),
-    harm: 'a power cut loses the writes of about 30 seconds, instead of one second',
+    harm: 'a power cut loses the writes of about 30 seconds',
+    advice: "leave appendfsync out. For speed, write 'everysec', which loses one second",
   },
   {
     names: 'no-appendfsync-on-rewrite',

@@ -1,4 +1,4 @@
-/** How much of its writes a Valkey or Redis keeps through a crash. */
+/** How much of its writes a Valkey, Redis or Kafka keeps through a crash. */
 import { normalized } from '../../images/hazards';
 import type { Manifests } from '../../manifest/objects';
 import { assignmentsOf } from '../../prove/rules/assignments';
@@ -14,20 +14,31 @@ export const PERSISTENCE = [
   'saves only snapshots',
   'never syncs its append-only file',
   'syncs once a second',
+  'acknowledges records that are not synced',
   'syncs each write',
 ] as const;
 type Persistence = (typeof PERSISTENCE)[number];
 
+type Setting = (name: string) => string | undefined;
+
 /** Undefined for other servers. */
 export function persistenceOf(workload: Pods, manifests: Manifests): Persistence | undefined {
-  const isValkey = (name = ''): boolean => /^(?:redis|valkey)$/i.test(name);
   const own = ownEngineOf(workload);
-  const server = podOf(workload).containers.find((each) =>
-    own ? isValkey(own) && each.name === own : isValkey(engineOf(each)?.name),
-  );
-  if (server === undefined) return undefined;
-  const settings = normalized('valkey', assignmentsOf(workload, manifests, server));
-  const setting = (name: string): string | undefined => settings.get(name)?.trim().toLowerCase();
+  for (const container of podOf(workload).containers) {
+    if (own && container.name !== own) continue;
+    const engine = (own || engineOf(container)?.name)?.toLowerCase();
+    if (engine !== 'kafka' && engine !== 'redis' && engine !== 'valkey') continue;
+    const settings = normalized(engine, assignmentsOf(workload, manifests, container));
+    const setting: Setting = (name) => settings.get(name)?.trim().toLowerCase();
+    return engine === 'kafka' ? ofKafka(setting) : ofValkey(setting);
+  }
+  return undefined;
+}
+
+const ofKafka = (setting: Setting): Persistence =>
+  setting('log.flush.interval.messages') === '1' ? 'syncs each write' : 'acknowledges records that are not synced';
+
+function ofValkey(setting: Setting): Persistence {
   const hasLog = setting('appendonly') === 'yes';
   if (!hasLog && setting('save') === '') return 'saves nothing';
   if (setting('maxmemory-policy')?.startsWith('allkeys-')) return 'may evict any key';

@@ -1,10 +1,12 @@
 /**
  * Valkey with Sentinel, for writes that `WAIT 1` confirms. Assumptions: a Sentinel takes the view with the higher epoch,
  * and then points its server there. A majority that misses the primary promotes the eligible replica with the most data,
- * and points the others there at once. A restarted one has forgotten how much it has. A replaced primary is eligible
- * until it is made a replica, and reports no data either. A primary with replicas refuses writes when none is connected.
+ * and points the others there at once, unless the old primary still runs. A restarted one has forgotten how much it has. A replaced primary is eligible
+ * until it is made a replica, and reports no data either. A primary with replicas refuses writes when none is connected,
+ * and its fence closes before one can return.
  *
  * `link` is the server that a replica follows, and then `up`, `eligible` (it was up), or `stale` (eligible by the script).
+ * That of a primary is `fenced` while fence.sh refuses its writes.
  */
 import { prefixed } from './valkey';
 import { Texts } from '../files';
@@ -17,6 +19,7 @@ const runs = ({ phase }: Server): boolean => phase === 'primary' || phase === 'r
 const sourceOf = ({ world, link }: Server): Server => world.servers[Number(link[3])];
 const replicasOf = (primary: Server): Server[] => primary.others.filter(({ link }) => link === `${primary.name} up`);
 const isAlone = (primary: Server): boolean => primary.link === 'alone';
+const isFenced = (primary: Server): boolean => primary.link === 'fenced';
 const historyOf = (server: Server): string => server.read('/data/first-epoch') ?? '0';
 
 function viewOf(server: Server): { primary: Server; epoch: number } {
@@ -91,7 +94,7 @@ function replicate(replica: Server): void {
   if (source.phase === 'primary' && replica.reaches(source)) {
     replica.data = source.data;
     replica.link = `${source.name} up`;
-    source.link = '';
+    if (!isFenced(source)) source.link = '';
     allowElection(replica);
   } else if (replica.link === source.name && allowElection(replica)) {
     replica.link += ' stale';
@@ -133,14 +136,30 @@ function elect(candidate: Server): void {
   candidate.link = '';
   const next = Math.max(...world.servers.map((each) => viewOf(each).epoch)) + 1;
   for (const voter of voters) setView(voter, { primary: candidate, epoch: next });
-  voters.forEach(gossip);
+  // A replica can hear from the old primary again before a Sentinel points it to the new one.
+  if (primary.phase !== 'primary') voters.forEach(gossip);
 }
 
 const takesWrites = (server: Server): boolean =>
-  server.phase === 'primary' && (isAlone(server) || replicasOf(server).length > 0);
+  server.phase === 'primary' && !isFenced(server) && (isAlone(server) || replicasOf(server).length > 0);
 
 function write(primary: Server): void {
   if (takesWrites(primary)) primary.world.acknowledge([primary, ...replicasOf(primary)]);
+}
+
+/** Runs the rounds of fence.sh behind a closed fence. */
+function tendFence(primary: Server): void {
+  const followers = replicasOf(primary).map((_, index) => `slave${index}:state=online,lag=0`);
+  const writes = ['min-replicas-to-write', 1_000_001, 'min-replicas-max-lag', 1, 'role:master', ...followers];
+  if (followers.length === 0) return;
+  // It reads no other file, so states that differ only in those share a run.
+  const bare = primary.world.copy().servers[primary.ordinal];
+  bare.files = primary.files.map((text, path) => (path === '/data/first-epoch' ? text : undefined));
+  const { effects } = bare.ask({
+    command: ['sh', '/pinned-scripts/fence.sh'],
+    answers: { ...answers(primary), 'self.writes': writes.join('\n') },
+  });
+  if (effects.includes('self config set min-replicas-to-write 1')) primary.link = '';
 }
 
 const GIVE_UP_WAITING: Step = {
@@ -165,6 +184,7 @@ function steps(server: Server): Step[] {
   if (server.phase === 'rejoins')
     return [{ label: 'asks whether it is still the primary', act: rejoin }, hears, TURN_LATE];
   const wins: Step = { label: 'is elected', act: elect };
+  if (isFenced(server)) return [{ label: 'asks whether it may open its fence', act: tendFence }, wins, hears];
   if (server.phase === 'primary') return [{ label: 'takes a write', act: write }, wins, hears];
   return [{ label: 'calls its primary', act: replicate }, wins, hears, GIVE_UP_WAITING];
 }
@@ -173,6 +193,9 @@ function settle({ servers }: World): void {
   for (const replica of servers.filter(({ link }) => link.endsWith('up'))) {
     const source = sourceOf(replica);
     if (source.phase !== 'primary' || !replica.reaches(source)) replica.link = `${source.name} eligible`;
+  }
+  for (const primary of servers.filter(({ phase }) => phase === 'primary')) {
+    if (!isAlone(primary) && replicasOf(primary).length === 0) primary.link = 'fenced';
   }
 }
 
@@ -189,6 +212,11 @@ export const SENTINEL: Form = {
       before: MAIN,
       call: 'view=$(saved_view | grep " $me ") || true; rejoin "${view%% *}"',
     },
+    'fence.sh': {
+      script: 'start.sh',
+      before: MAIN,
+      call: 'set +e; date() { echo "$time"; }; time=0; begin_fence 1; is_closed=yes; for time in 1 4; do tend_fence; done',
+    },
     'allow-election.sh': {
       script: 'start.sh',
       before: MAIN,
@@ -201,7 +229,7 @@ export const SENTINEL: Form = {
   faults: ['scale'],
   answers,
   steps,
-  isReady: ({ phase, link }) => phase === 'primary' || link.endsWith('up'),
+  isReady: ({ phase, link }) => (phase === 'primary' && link !== 'fenced') || link.endsWith('up'),
   writers: ({ servers }) => servers.filter(takesWrites).map((primary) => [primary]),
   settle,
   // "Delete the claims of removed servers before they return": two of them are a majority.
@@ -217,6 +245,10 @@ export const SENTINEL: Form = {
     symptom: /(TWO|BEHIND):/,
   },
   mutants: {
+    'a primary that returns waits for its confirmation': {
+      edit: ['[ "$decision" != confirmed ]', 'false'],
+      faults: ['db-0 is cut off'],
+    },
     'no Sentinel counts twice': {
       edit: ['[ "$1" = 127.0.0.1 ] || send_command', 'true || send_command'],
       faults: [

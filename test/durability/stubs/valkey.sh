@@ -16,7 +16,8 @@ stub_valkey_cli() {
   if [ "$pod" = 127 ]; then pod=self; fi
   shift 5
   case "$port $*" in
-    '6379 ' | '26379 ') ;;
+    '6379 ') if [ "$(head -n 1)" = 'config get min-replicas-*' ]; then answer "$pod.writes"; fi ;;
+    '26379 ') ;;
     '6379 acl list') answer "$pod.users" ;;
     '6379 info') answer "$pod.info" ;;
     # The server of a pod that starts has no answer yet, so its loop in the background stands still.

@@ -11,7 +11,6 @@ export const KAFKA: Target = {
   earlierVersions: ['4.0.0'],
   imageOf: kafkaImage,
   memory: 512,
-  durable: { configuration: { 'log.flush.interval.messages': '1' } },
   port: 9092,
   secretKeys: ['password'],
   isQueue: true,

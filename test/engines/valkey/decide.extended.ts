@@ -74,3 +74,24 @@ test.each([
 ])('a replica that last wrote at 1000, beside "%s", after %d seconds: %s', (writes, waited, expected) => {
   expect(decide('precedence', 1000, writes, waited, 300)).toBe(expected);
 });
+
+test.each([
+  ['3 db-0 master self; 3 db-0 master db-1', 3, 'confirmed'],
+  ['3 db-0 master self; 3 db-0 master db-1', 5, 'wait'],
+  ['3 db-0 master self; 3 db-0 master db-1', 2, 'confirmed'],
+  ['3 db-0 master self', 2, 'wait'],
+  ['', 3, 'wait'],
+  ['4 db-2 master db-2; 3 db-0 master self; 3 db-0 master db-1', 3, 'wait'],
+  ['4 db-2 s_down,master db-2; 3 db-0 master self; 3 db-0 master db-1', 3, 'wait'],
+  // Two Sentinels have taken only the epoch of the election.
+  ['4 db-0 master self; 4 db-0 master db-1; 4 db-2 master db-2', 3, 'wait'],
+  // A Sentinel names the former primary.
+  ['4 db-0 master self; 4 db-0 master db-1; 4 db-1 s_down,master db-2', 3, 'confirmed'],
+  ['4 db-0 master self; 4 db-0 master db-1; 3 db-2 master db-2', 3, 'confirmed'],
+  ['3 db-0 master self; 3 db-0 master db-1; 3 db-0 master,failover_in_progress db-2', 3, 'wait'],
+  ['3 db-0 master self; 3 db-0 s_down,master db-1', 3, 'wait'],
+  ['3 db-0 master self; 3 db-0 master,silent db-1', 3, 'wait'],
+  ['3 db-0 master self; 3 db-0 master,disconnected,silent,patient db-1', 3, 'confirmed'],
+])('a fenced primary with the views "%s" of %d servers: %s', (views, servers, expected) => {
+  expect(decide('confirmation', 'db-0', views, servers)).toBe(expected);
+});

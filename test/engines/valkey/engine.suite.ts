@@ -14,6 +14,7 @@ import { testEngine } from '../../disasters/suite';
 import { Fixture } from '../../fixture/fixture';
 import { hostOf } from '../../fixture/target';
 import { pause } from '../../nodes/processes';
+import { commandsOfRefusal } from '../../refusals/advice';
 
 const EMPTY_PRIMARY: Disaster = {
   name: 'the primary returns empty, and the restarted replica that is behind waits for the other one',
@@ -111,4 +112,37 @@ const STALE_ADDRESS: Disaster = {
   },
 };
 
-testEngine(VALKEY, [STALLED_LEADER, STALLED_FOLLOWER, EMPTY_PRIMARY, LEFT_ALONE, CHAINED_REPLICA, STALE_ADDRESS]);
+/** The replicas return to a primary whose Sentinels could be replacing it, for all that it knows. */
+const UNCONFIRMED: Disaster = {
+  name: 'a primary that gets its replicas back refuses writes until it is confirmed',
+  cause: async ({ database, database: { cluster }, recording }) => {
+    const [primary, ...replicas] = await awaitDirectReplicas(database);
+    const write = valkeyCommand('set fenced 1');
+    const signalSentinels = (signal: NodeJS.Signals) =>
+      replicas.forEach((pod) => cluster.pod(pod).container('sentinel').signalAll(signal));
+    signalSentinels('SIGSTOP');
+    cluster.pod(primary).setUnreachable(replicas.map((pod) => cluster.pod(pod).address));
+    await database.ask(primary, `${write} | grep NOREPLICAS`);
+    await pause(5);
+    cluster.pod(primary).setUnreachable([]);
+    await database.ask(primary, `${valkeyCommand('info replication')} | grep -x min_slaves_good_slaves:2`);
+    expect(await database.ask(primary, write)).toContain('NOREPLICAS');
+
+    const [confirm] = await commandsOfRefusal(cluster, 'primary-unconfirmed', primary);
+    await cluster.until('the primary is not ready', () => !cluster.areReady(primary));
+    await cluster.type(confirm);
+    await database.ask(primary, `${write} | grep -x OK`);
+    signalSentinels('SIGCONT');
+    await recording.moreWrites();
+  },
+};
+
+testEngine(VALKEY, [
+  STALLED_LEADER,
+  STALLED_FOLLOWER,
+  EMPTY_PRIMARY,
+  LEFT_ALONE,
+  CHAINED_REPLICA,
+  STALE_ADDRESS,
+  UNCONFIRMED,
+]);

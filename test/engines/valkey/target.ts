@@ -8,6 +8,5 @@ export const VALKEY: Target = {
   earlierVersions: ['8.1'],
   imageOf: valkeyImage,
   memory: 256,
-  durable: { configuration: { appendfsync: 'always' } },
   secretKeys: ['password'],
 };

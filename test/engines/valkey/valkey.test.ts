@@ -2,6 +2,7 @@ import { Size, Testing, Yaml } from 'cdk8s';
 import { Credentials, Engine, InitialData, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { planOf } from '../../plan/manifests';
+import { chooseSpeed } from '../shared/speed';
 import { synthesized } from '../shared/synthesized';
 
 /** Synthesized manifests of Valkey. server.suite.ts tests them with real servers. */
@@ -46,12 +47,31 @@ test('the memory limit leaves a reserve, and settings of the user override the d
   expect(containerOf(database({}, { resources }), 'valkey').args).toEqual([
     '--appendonly',
     'yes',
+    '--appendfsync',
+    'always',
     '--maxmemory',
     '409mb',
     '--repl-backlog-size',
     '16mb',
+    '--min-replicas-max-lag',
+    '1',
   ]);
-  expect(containerOf(database({ configuration: { appendonly: 'no' } }), 'valkey').args).toEqual(['--appendonly', 'no']);
+  expect(containerOf(database({ configuration: { appendonly: 'no' } }), 'valkey').args.slice(0, 2)).toEqual([
+    '--appendonly',
+    'no',
+  ]);
+});
+
+test.each<[string, object, number, string]>([
+  ['a fixed primary', { sentinel: false }, 3, '--appendfsync always'],
+  ['a standalone server', { standalone: true }, 1, '--appendfsync always'],
+  ['one server with a Sentinel', {}, 1, '--appendfsync always --min-replicas-max-lag 1'],
+  ['the choice of speed', chooseSpeed('valkey'), 3, '--appendfsync everysec --min-replicas-max-lag 1'],
+  ['a server that evicts', { configuration: { 'maxmemory-policy': 'allkeys-lru' } }, 3, '--min-replicas-to-write 0'],
+  ['a cache with a file', { cacheMemory: Size.mebibytes(256), configuration: { appendonly: 'yes' } }, 1, ''],
+])('the sync and the replicas that a write needs, for %s', (_, options, replicas, expected) => {
+  const args: string = containerOf(database(options, { replicas }), 'valkey').args.join(' ');
+  expect(args.match(/--(appendfsync|min-replicas-\S+) \S+/g)?.join(' ') ?? '').toBe(expected);
 });
 
 test.each([
@@ -61,7 +81,7 @@ test.each([
 ])('with a limit of %s GiB, replicas have a buffer of %d MiB', (limit, buffer, sizes) => {
   const resources = limit ? { memory: { limit: Size.gibibytes(limit) } } : undefined;
   const objects = database({}, { resources });
-  expect(containerOf(objects, 'valkey').args.slice(2).join(' ')).toBe(sizes);
+  expect(containerOf(objects, 'valkey').args.slice(4, -2).join(' ')).toBe(sizes);
   expect(JSON.stringify(objects)).toContain(`buffer_mib=${buffer}\\n`);
 });
 

@@ -15,6 +15,7 @@ import { isYes, takeExporter, versionOf } from '../shared/bitnami';
 import { newCertificate } from '../shared/carried-settings';
 import { exactVersion } from '../shared/same-server';
 
+const SYNC_COMMENT = "Slower than before. With 'everysec', a power cut loses the last second, as it did.";
 /** The settings that decide what a server loads. */
 const LOADING = /^(?:append\w+|dbfilename|databases|loadmodule|rename-command|aof-\S+)(?: |$)/;
 
@@ -71,6 +72,8 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
   const sentinel = watcher && sentinelOf(primary, product, settings, password !== undefined);
   const appendonly = settings.single.appendonly?.toLowerCase() ?? 'no';
   const isAppendOnly = appendonly === 'yes';
+  const beginsToSync =
+    isAppendOnly && storage !== undefined && !/^allkeys-/i.test(settings.single['maxmemory-policy'] ?? '');
   const old: OldServers = { prefix, version: version.join('.'), port, data, isAppendOnly, sentinel };
   const common = {
     primary,
@@ -83,6 +86,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       authentication: password ? undefined : false,
       configuration: {
         maxmemory: commented('No limit, as before. Without this line, it is 40% of the memory limit.', '0'),
+        ...(beginsToSync && { appendfsync: commented(SYNC_COMMENT, 'always') }),
         ...settings.single,
         appendonly: old.isAppendOnly
           ? undefined

@@ -57,7 +57,8 @@ export interface KafkaOptions {
    * library. A change restarts the servers one by one.
    *
    * @default - the defaults of Kafka, but with a replication factor of 3 and a `min.insync.replicas` of 2, if there are
-   * that many servers
+   * that many servers. Each broker syncs a record before it confirms it. A large `log.flush.interval.messages` is
+   * faster, and loses acknowledged records if all brokers lose power
    * @see https://kafka.apache.org/documentation/#configuration
    */
   readonly configuration?: { [name: string]: string };
@@ -216,6 +217,8 @@ export class Kafka extends BuiltInEngine {
       'listener.security.protocol.map': `CLIENT:${request.credentials ? 'SASL_SSL' : protocol},CONTROLLER:${protocol}`,
       ...(request.tls ? encryption() : {}),
       ...(request.credentials ? KAFKA_AUTHORIZER : {}),
+      // Otherwise the copies of a record can all be in page caches, which one power cut empties.
+      'log.flush.interval.messages': '1',
       'default.replication.factor': copies,
       'min.insync.replicas': written,
       'offsets.topic.replication.factor': copies,

@@ -40,6 +40,39 @@ decide_rejoin() {
     }'
 }
 
+# decide_confirmation ME VIEWS SERVERS, for a primary behind its fence. A majority has to name it, and must not be about
+# to miss it. A view of the same epoch that names another server is wrong only if it counts that server as down.
+decide_confirmation() {
+  echo "$2" | awk -v me="$1" -v servers="$3" '
+    NF < 3 { next }
+    !views++ { epoch = $1 }
+    $2 != me { if ($1 == epoch && $3 !~ /s_down/) is_contested = 1; next }
+    $1 == epoch { is_latest = 1 }
+    $3 ~ /failover_in_progress|o_down/ { is_contested = 1 }
+    $3 !~ /s_down/ && ($3 !~ /silent/ || $3 ~ /patient/) { votes++ }
+    END { print (is_latest && !is_contested && 2 * votes > servers + 0 ? "confirmed" : "wait") }'
+}
+
+# decide_fence ROLE MIN_REPLICAS MAX_LAG FOLLOWERS SILENCE IS_NEW IS_CLOSED MAY_OPEN. SILENCE is the time since the server
+# last answered, in which the Sentinels may have missed it, too. IS_NEW is 1 just after a promotion.
+#
+# Prints `close`, `open`, `hold` while only the confirmation is missing, `serve` for an open primary, or `stay`.
+decide_fence() {
+  if [ "$1" != master ] || [ "$2" = 0 ] || [ "$3" = 0 ]; then
+    if [ -n "$7" ]; then echo open; else echo stay; fi
+  elif [ -n "$7" ]; then
+    if [ "$4" -lt "$2" ]; then echo stay; elif [ "$8" = yes ]; then echo open; else echo hold; fi
+  elif [ "$5" -gt "$(($3 + 3))" ]; then
+    echo close
+  elif [ "$4" -ge "$2" ]; then
+    echo serve
+  elif [ "$6" = 1 ]; then
+    echo stay
+  else
+    echo close
+  fi
+}
+
 # decide_precedence OWN_WRITE LAST_WRITES WAITED PRIMARY_TIMEOUT, for a restarted replica whose primary is lost.
 #
 # DNS may hide a server for 30 seconds. One with later writes may still wait for the primary, and Sentinel then takes up

@@ -11,7 +11,8 @@ saved_view() {
     END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
 }
 
-# view_of HOST prints EPOCH PRIMARY FLAGS HOST. The flag `silent` says that the primary has not answered lately.
+# view_of HOST prints EPOCH PRIMARY FLAGS HOST. The flag `silent` says that the primary has not answered lately, and
+# `patient` that the Sentinel nevertheless waits: see adjust_timeout in watch-primary.sh.
 view_of() {
   [ "$1" = 127.0.0.1 ] || send_command "$1" 26379 sentinel config get announce-ip | grep -qxF -e "$1" || return 0
   send_command "$1" 26379 sentinel master "$primary_name" | awk -v sender="$1" '
@@ -19,7 +20,8 @@ view_of() {
     { values[name] = $0 }
     END {
       is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
-      print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : ""), sender
+      is_patient = values["down-after-milliseconds"] - values["last-ok-ping-reply"] > 5000
+      print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" (is_patient ? ",patient" : "") : ""), sender
     }'
 }
 
@@ -40,6 +42,18 @@ state_of() {
   esac
 }
 query_peers() { other_hosts | while read -r each; do echo "$each $(state_of "$each")"; done; }
+
+# Prints ROLE MIN_REPLICAS MAX_LAG FOLLOWERS of the server in this pod. A follower may be a second later than the server
+# allows, so that one late answer closes no fence.
+query_writes() {
+  printf '%s\n' 'config get min-replicas-*' 'info replication' | send_command 127.0.0.1 6379 | awk '
+    previous == "min-replicas-to-write" { required = $0 }
+    previous == "min-replicas-max-lag" { max_lag = $0 }
+    /^role:/ { role = substr($0, 6) }
+    /^slave[0-9]*:.*state=online/ { lag = $0; sub(/.*,lag=/, "", lag); if (lag + 0 <= max_lag + 1) followers++ }
+    { previous = $0 }
+    END { print role, required, max_lag, followers + 0 }'
+}
 
 is_loading() { send_command "$1" 6379 ping | grep -q LOADING; }
 

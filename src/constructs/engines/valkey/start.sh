@@ -7,7 +7,7 @@
 #   fenced      a former primary, which replicates from a closed port    rejoin
 #   ineligible  a replica with priority 0, as after each start           allow_election
 #   eligible    a replica that Sentinel may promote                      Sentinel
-#   primary     accepts writes                                           Sentinel, leave.sh
+#   primary     accepts writes, unless fence.sh has closed it            Sentinel, leave.sh
 #
 #   file in DATA  meaning                                                written by
 #   primary       the server has joined; its primary at the last start   run_member
@@ -19,6 +19,7 @@
 #include member.sh
 #include observe.sh
 #include decide.sh
+#include fence.sh
 #include ../../scripts/library/has-waited.sh
 # When a stalled volume answers again, a replaced primary would acknowledge the writes that have waited.
 replaceable=${server##*/}
@@ -121,18 +122,6 @@ allow_election() {
   configure replica-priority 100
 }
 
-# adjust_required_replicas NUMBER. A single server has no replicas to wait for.
-adjust_required_replicas() {
-  while sleep 5; do
-    case $1,$(cat "$replicas_file") in
-      1,1) set -- 0 ;;
-      0,1 | 1,*) continue ;;
-      *) replication 'slave[0-9]*' | grep -q state=online || continue; set -- 1 ;;
-    esac
-    configure min-replicas-to-write "$1"
-  done
-}
-
 # One Sentinel is no majority, so nothing elects a replica that a scale-down has left alone. It may lack writes, and
 # takes over only when it is restarted.
 report_left_alone() {
@@ -155,7 +144,7 @@ else
   check_other_data "$@"
   join
 fi
-rm -f "$override"
+rm -f "$override" "$consent" "$unconfirmed"
 clear_refusal
 
 if [ "$replicas,$POD_NAME" = "1,$DATABASE-0" ] && { [ "$primary" = "$me" ] || [ -z "$(send_command "$primary" 6379 ping)" ]; }; then
@@ -189,5 +178,5 @@ while sleep 2; do enter_history "$(saved_view)" || kill "$$"; done &
 if [ "$POD_NAME" = "$DATABASE-0" ]; then report_left_alone & fi
 # A primary without replicas may have been replaced, so it refuses writes.
 required=$((replicas > 1))
-case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas "$required" & ;; esac
+case " $* " in *' --min-replicas-to-write 0 '*) ;; *' --min-replicas-to-write '*) keep_fence '' & ;; *) keep_fence "$required" & ;; esac
 run_member "$(printf '%s\n' "syslog-ident $me@$last_write" "$priority" "min-replicas-to-write $required" "$follows")" "$@"

@@ -46,8 +46,9 @@ export interface ValkeyOptions {
    * Server settings, such as `{ 'maxmemory-policy': 'allkeys-lru' }`. They override the defaults of this library. A
    * change restarts the servers one by one.
    *
-   * @default - the defaults of Valkey, but with an append-only file. With a memory limit, `maxmemory` is 40% of that
-   * limit
+   * @default - the defaults of Valkey, but with an append-only file that is synced before each answer, unless the
+   * server is a cache. `{ appendfsync: 'everysec' }` is faster, and loses the last second in a power cut. With a memory
+   * limit, `maxmemory` is 40% of that limit
    * @see https://valkey.io/topics/valkey.conf/
    */
   readonly configuration?: { [name: string]: string };
@@ -280,10 +281,13 @@ export class Valkey extends BuiltInEngine {
   private settings(request: DatabaseRequest): { [name: string]: string } {
     // A cache that refuses writes for lack of a replica would only fail its application.
     const writesAlone = this.hasSentinel && this.isCache;
+    const syncs = !this.isCache && this.cacheMemory === undefined;
     return {
       appendonly: 'yes',
+      ...(syncs && { appendfsync: 'always' }),
       ...memorySettings(request, this.options),
-      ...(writesAlone && { 'min-replicas-to-write': '0' }),
+      // Replicas answer once a second, so this is the shortest lag.
+      ...(this.hasSentinel && (writesAlone ? { 'min-replicas-to-write': '0' } : { 'min-replicas-max-lag': '1' })),
       ...this.options.configuration,
       ...(this.options.configurationLines && { include: LINES_FILE }),
     };
