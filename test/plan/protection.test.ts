@@ -1,6 +1,7 @@
 /** Goal: a change that takes away a database, or something that keeps its data, fails until it is accepted. */
 import { planOf } from './manifests';
 import { answer, API, client, cronJob, database, program, server, service } from './stage';
+import { chooseSpeed } from '../engines/shared/speed';
 import { resource, yaml } from '../input/merge/repository';
 
 const BUCKET = 'backups: Backups.toBucket(bucket)';
@@ -9,6 +10,8 @@ const MYSQL = "engine: Engine.mysql({ version: '8.4' })";
 const UNSYNCED = "engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } })";
 const valkey = (settings: string): string =>
   `engine: Engine.valkey({ version: '8.1', configuration: { ${settings} } })`;
+const engine = (name: string, version: string, options?: object): string =>
+  `engine: Engine.${name}(${JSON.stringify({ version, ...options })})`;
 const CACHE = valkey("'maxmemory-policy': 'allkeys-lru'");
 
 describe('a StatefulDatabase', () => {
@@ -23,6 +26,14 @@ describe('a StatefulDatabase', () => {
     ['fsync', '', UNSYNCED, 'db/parameters'],
     ['durability', valkey(''), valkey("appendonly: 'no'"), 'db/parameters'],
     ['durability', valkey(''), CACHE, 'db/parameters'],
+    ['durability', engine('valkey', '9.1'), engine('valkey', '9.1', chooseSpeed('valkey')), 'db/parameters'],
+    ['durability', engine('kafka', '4.3.1'), engine('kafka', '4.3.1', chooseSpeed('kafka')), 'db/parameters'],
+    [
+      'writes kept -> latest lost',
+      engine('clickhouse', '25.8'),
+      engine('clickhouse', '25.8', chooseSpeed('clickhouse')),
+      'db/losses',
+    ],
     [
       'its backups',
       `${MYSQL}, ${BUCKET}`,
@@ -42,6 +53,7 @@ describe('a StatefulDatabase', () => {
     ['encryption', BUCKET, ENCRYPTED],
     ['two more servers', '', 'replicas: 5'],
     ['fsync again', UNSYNCED, ''],
+    ['a sync of each record', engine('kafka', '4.3.1', chooseSpeed('kafka')), engine('kafka', '4.3.1')],
   ])('passes if it gets %s', (_, old, written) => {
     expect(answer(program(database('db', old)), program(database('db', written))).failing).toEqual([]);
   });

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { chooseSpeed } from '../engines/shared/speed';
 import { releasedLibrary } from '../disasters/released-library';
 import {
   AntiAffinity,
@@ -67,6 +68,7 @@ const UPLOADED = {
 };
 const SPREAD = { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE }] };
 const SHARED = { antiAffinity: AntiAffinity.PREFERRED };
+const EVICTS = { 'maxmemory-policy': 'allkeys-lru' };
 const standalone = true;
 
 test.each<[string, object, Props, string]>([
@@ -82,8 +84,11 @@ test.each<[string, object, Props, string]>([
   ['postgresql', { standalone }, { replicas: 1, ...UPLOADED }, 'kept kept! backup! backup! backup!'],
   ['postgresql', { standalone }, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
   ['valkey', {}, {}, 'latest latest latest all! all!'],
-  ['valkey', { sentinel: false }, {}, 'kept latest! latest! all! all!'],
-  ['valkey', { sentinel: false, configuration: { appendfsync: 'always' } }, {}, 'kept kept! latest! all! all!'],
+  ['valkey', { sentinel: false }, {}, 'kept kept! latest! all! all!'],
+  ['valkey', { sentinel: false, ...chooseSpeed('valkey') }, {}, 'kept latest! latest! all! all!'],
+  ['valkey', { sentinel: false, configurationLines: ['appendfsync everysec'] }, {}, 'kept latest! latest! all! all!'],
+  ['valkey', { standalone }, { replicas: 1 }, 'kept kept! all! all! all!'],
+  ['valkey', { standalone, configuration: EVICTS }, { replicas: 1 }, 'kept latest! all! all! all!'],
   ['valkey', { sentinel: false, configurationLines: ['appendonly no'] }, {}, 'latest latest! latest! all! all!'],
   [
     'valkey',
@@ -94,13 +99,34 @@ test.each<[string, object, Props, string]>([
   ['mysql', { asynchronous: true }, {}, 'kept kept! latest! all! all!'],
   ['mariadb', { configuration: { innodb_flush_log_at_trx_commit: '2' } }, SHARED, 'kept latest! kept all! all!'],
   ['etcd', {}, { ...SPREAD, replicas: 5 }, 'kept kept kept kept all!'],
-  ['kafka', {}, SHARED, 'kept latest! kept all! all!'],
-  ['kafka', { configuration: { 'log.flush.interval.messages': '1' } }, SHARED, 'kept kept! kept all! all!'],
+  ['kafka', {}, SHARED, 'kept kept! kept all! all!'],
+  ['kafka', chooseSpeed('kafka'), SHARED, 'kept latest! kept all! all!'],
+  ['clickhouse', {}, {}, 'kept kept kept! all! all!'],
+  ['clickhouse', chooseSpeed('clickhouse'), {}, 'latest latest latest! all! all!'],
+  [
+    'clickhouse',
+    { configuration: { 'profiles.default.wait_for_async_insert': '0' } },
+    {},
+    'latest latest latest! all! all!',
+  ],
   ['cassandra', {}, { ...SPREAD, replicas: 9 }, 'kept kept kept! all! all!'],
   ['cassandra', {}, { ...SPREAD, replicas: 9, zones: Zones.fromPodLabel() }, 'kept kept kept! kept! all!'],
   ['rabbitmq', {}, UPLOADED, 'kept kept kept all! all!'],
 ])('%#: %s', (name, options, props, expected) => {
   expect(summarize(database(name, options, props))).toBe(expected);
+});
+
+test.each<[string, object, object, string]>([
+  ['kafka', { version: '4.3.1' }, SHARED, 'kept latest! kept all! all!'],
+  ['valkey', { version: '9.1', sentinel: false }, {}, 'kept latest! latest! all! all!'],
+  ['clickhouse', { version: '25.8' }, {}, 'latest latest latest! all! all!'],
+])('%s of release 1.7.0 acknowledges writes earlier', (name, options, props, expected) => {
+  const released: any = releasedLibrary('1.7.0');
+  const chart = Testing.chart();
+  const engine = released.Engine[name](options);
+  const common = { defaults: released.Defaults.V1_7, replicas: 3, storage: Size.gibibytes(1) };
+  new released.StatefulDatabase(chart, 'db', { ...common, engine, ...props });
+  expect(summarize(chart)).toBe(expected);
 });
 
 describe('a PostgreSQL of release 1.7.0 with a fixed primary', () => {
@@ -165,8 +191,7 @@ test.each(Object.entries(RECORDED))('the latest runs of %s have the results of t
   const [name] = form.split(' ');
   const events: { [loss: string]: string } = form === name ? LOSS_EVENTS : FAILOVER_LOSS_EVENTS;
   const ofEngine = committedMeasurements().events.filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
-  const configuration = name === 'kafka' ? { 'log.flush.interval.messages': '1' } : undefined;
-  const table = losses(database(name, { configuration }));
+  const table = losses(database(name));
   for (const loss of recorded) {
     const { lost, hasFailed, isByHand } = ofEngine.filter(({ event }) => isEvent(event, events[loss])).at(-1)!;
     expect({ lost, hasFailed }).toEqual({ lost: 0 });

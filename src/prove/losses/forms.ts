@@ -162,13 +162,23 @@ const cassandra = (): Form => ({
   volumeStep: 'run nodetool removenode and repair',
 });
 
-const clickhouse = (): Form => ({
-  ...sharded('clickhouse'),
-  unreplicated: { why: 'one server acknowledges an insert', better: FOR_CLIENTS.quorum },
-  unsynced: { why: 'inserts are not synced' },
-  volumeStep: 'drop the replica, and create its tables again',
-  withoutBackup: 'the engine has no backup',
-});
+function clickhouse({ setting }: Server): Form {
+  const [quorum, waits] = [setting('insert_quorum'), setting('wait_for_async_insert')];
+  const inProfile = (name: string, value?: string): Gap => settingGap(`profiles.default.${name}`, value);
+  const alone = { why: 'one server acknowledges an insert', better: FOR_CLIENTS.quorum };
+  const unreplicated = quorum === undefined ? alone : inProfile('insert_quorum', quorum);
+  const unwritten = isOff(waits) ? inProfile('wait_for_async_insert', waits) : undefined;
+  return {
+    ...sharded('clickhouse', 'in replicated tables'),
+    shard: 'table',
+    unreplicated: quorum === 'auto' || Number(quorum) >= 2 ? unwritten : unreplicated,
+    unwritten,
+    needsAll: Number(quorum) > 2 ? unreplicated : undefined,
+    unsynced: { why: 'inserts are not synced' },
+    volumeStep: 'drop the replica, and create its tables again',
+    withoutBackup: 'the engine has no backup',
+  };
+}
 
 const voting = (name: string, condition?: Sentence): Form => ({
   name,

@@ -8,6 +8,7 @@ import { Credentials, Engine, StatefulDatabaseProps } from '../../../src';
 import { expand } from '../../../src/subject/names/expand';
 import { authority } from '../shared/authority';
 import { installed } from '../shared/servers';
+import { chooseSpeed } from '../shared/speed';
 import { synthesized } from '../shared/synthesized';
 
 /**
@@ -73,6 +74,7 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
     join(folder, 'config.xml'),
     `<clickhouse>
     <path>${folder}/data/</path>
+    <interserver_http_port>9009</interserver_http_port>
     <keeper_map_path_prefix>/maps</keeper_map_path_prefix>
     <remote_servers><default><shard><replica><host>localhost</host><port>9000</port></replica></shard></default></remote_servers>
     <user_directories><users_xml><path>users.xml</path></users_xml></user_directories>
@@ -93,6 +95,9 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
     env: { PATH: process.env.PATH, PYTHONPATH: installed('chdb'), ...environment, MEMBER: here(environment.MEMBER) },
     encoding: 'utf8',
     stdio: 'pipe',
+    // An insert into a replicated table that is not refused never ends.
+    timeout: 120_000,
+    killSignal: 'SIGKILL',
   });
   return output.trim().split('\n');
 }
@@ -239,7 +244,8 @@ test('with certificates, a server shows its own, and trusts only servers with on
   }
 });
 
-test('with keeper-identity, a client without it cannot change what the servers keep in ZooKeeper, which stands in for Keeper', async () => {
+/** Runs a check beside a ZooKeeper, which stands in for Keeper. */
+async function withKeeper(check: (port: number) => void): Promise<void> {
   const port = await new Promise<number>((resolve) => {
     const probe = createServer().listen(0, '127.0.0.1', () => {
       const { port: free } = probe.address() as AddressInfo;
@@ -259,12 +265,20 @@ test('with keeper-identity, a client without it cannot change what the servers k
     execFileSync('timeout', ['120', 'bash', '-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 1; done`], {
       stdio: 'ignore',
     });
-    const objects = JSON.parse(
-      JSON.stringify(synthesize({ replicas: 1 })).replaceAll(
-        'shop-0.shop-headless</host><port>9181',
-        `127.0.0.1</host><port>${port}`,
-      ),
-    );
+    check(port);
+  } finally {
+    keeper.kill();
+  }
+}
+
+const usingKeeper = (objects: any[], port: number): any[] =>
+  JSON.parse(
+    JSON.stringify(objects).replace(/shop-\d\.shop-headless<\/host><port>9181/g, `127.0.0.1</host><port>${port}`),
+  );
+
+test('with keeper-identity, a client without it cannot change what the servers keep in Keeper', () =>
+  withKeeper((port) => {
+    const objects = usingKeeper(synthesize({ replicas: 1 }), port);
     const write = (key: number) => {
       rmSync(join(folder, 'data'), { recursive: true, force: true });
       return ask(
@@ -280,7 +294,38 @@ test('with keeper-identity, a client without it cannot change what the servers k
     expect([write(1), write(2)]).toEqual([['1'], ['1', '2']]);
     moreKeys = {};
     expect(() => write(3)).toThrow('Not authenticated');
-  } finally {
-    keeper.kill();
-  }
-});
+  }));
+
+// The embedded engine registers the replicas of a table, but does not start them. So it completes no insert into one.
+test.each([0, 1])('with async_insert = %d, an insert needs two of three replicas', (isAsynchronous) =>
+  withKeeper((port) => {
+    const create = (name: string) =>
+      `CREATE TABLE d.${name} (n int) ENGINE = ReplicatedMergeTree('/t', '${name}') ORDER BY n`;
+    const queries = [
+      'CREATE DATABASE d',
+      ...['a', 'b', 'c'].map(create),
+      `INSERT INTO d.a SETTINGS async_insert = ${isAsynchronous} VALUES (7)`,
+    ];
+    const objects = usingKeeper(synthesize({ replicas: 3 }), port);
+    expect(() => ask(objects, 'shop-0', '', ...queries)).toThrow('requested quorum (2/3). (TOO_FEW_LIVE_REPLICAS)');
+  }),
+);
+
+test.each([
+  [1, {}, '0'],
+  [2, {}, '0'],
+  [3, {}, 'auto'],
+  [3, chooseSpeed('clickhouse'), '0'],
+])(
+  '%d servers with %j have the insert_quorum %s, and a table without replicas takes inserts',
+  (replicas, options, quorum) => {
+    const objects = synthesize({ replicas, engine: Engine.clickhouse({ version: '25.8', ...options }) });
+    const queries = [
+      "SELECT value FROM system.settings WHERE name = 'insert_quorum'",
+      'CREATE TABLE t (n int) ENGINE = MergeTree ORDER BY n',
+      'INSERT INTO t VALUES (7)',
+      'SELECT n FROM t',
+    ];
+    expect(ask(objects, 'shop-0', '', ...queries)).toEqual([`"${quorum}"`, '7']);
+  },
+);

@@ -7,9 +7,11 @@ import {
   MEMBERS,
   METRICS_PORT,
   portsOf,
+  profilesOf,
   RAFT_PORT,
   serverFile,
   settingsFile,
+  splitProfiles,
   usersFile,
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
@@ -54,9 +56,10 @@ export interface ClickhouseOptions {
   /**
    * Server settings by their full names, such as `{ 'merge_tree.parts_to_throw_insert': '600' }`. They override the
    * defaults of this library. An attribute has an `@`: `{ 'trace_log.@remove': '1' }`. A change restarts the servers
-   * one by one.
+   * one by one. Settings of queries begin with `profiles.default.`, and need no restart.
    *
-   * @default - the defaults of ClickHouse, but an insert is on the disk before it is acknowledged. With a memory limit,
+   * @default - the defaults of ClickHouse, but an insert is on the disk before it is acknowledged. From three servers
+   * on, it also waits for a majority, unless `profiles.default.insert_quorum` is '0'. With a memory limit,
    * `max_server_memory_usage` is three quarters of it
    * @see https://clickhouse.com/docs/operations/server-configuration-parameters/settings
    */
@@ -124,6 +127,8 @@ export class Clickhouse extends BuiltInEngine {
       const search = script('clickhouse/search-volume.sh', { data_folder, has_own_path });
       searchExistingClaim(workload, { image: withRegistry(this.image), script: search });
     }
+    const { profiles, server: configuration } = splitProfiles(this.options.configuration ?? {});
+    const users = usersFile(profilesOf(workload, request, profiles), this.databases.length > 0);
     const server = addServer(workload, request, {
       name: 'clickhouse',
       command: request.recorded ? ['bash', '-c', start, 'start', ...command] : command,
@@ -148,7 +153,7 @@ export class Clickhouse extends BuiltInEngine {
       },
       dataPath: IMAGE.dataPath,
       // In the pod template, a new number of servers would restart every server.
-      files: { ...memberFiles(workload, request), 'users.xml': usersFile(this.databases.length > 0) },
+      files: { ...memberFiles(workload, request), 'users.xml': users },
       filesPath: MEMBERS,
       startup: kplus.Probe.fromTcpSocket({ port: ports.client, failureThreshold: startupAttempts(10) }),
       liveness: kplus.Probe.fromTcpSocket({ port: ports.client, failureThreshold: 6 }),
@@ -159,7 +164,6 @@ export class Clickhouse extends BuiltInEngine {
         timeoutSeconds: Duration.seconds(5),
       }),
     });
-    const { configuration = {} } = this.options;
     const settings = workload.addConfigurationFiles('settings', {
       ...(this.databases.length > 0 ? { 'databases.xml': databasesFile(this.databases) } : {}),
       'server.xml': serverFile(workload, request),

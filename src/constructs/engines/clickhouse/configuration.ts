@@ -136,9 +136,24 @@ function encryption(request: DatabaseRequest): string {
   </openSSL>`;
 }
 
+type Settings = { readonly [name: string]: string };
+
+/** The server reads profiles only from the file with the users. */
+export function splitProfiles(configuration: Settings): { profiles: Settings; server: Settings } {
+  const select = (isProfile: boolean): Settings =>
+    Object.fromEntries(Object.entries(configuration).filter(([name]) => name.startsWith('profiles.') === isProfile));
+  return { profiles: select(true), server: select(false) };
+}
+
+/** The profile `default` applies to every user. The majority of two servers is both, so a restart would stop inserts. */
+export function profilesOf(workload: StatefulWorkload, { replicas }: DatabaseRequest, own: Settings): string {
+  const settings = { 'profiles.default.insert_quorum': replicas < 3 ? '0' : 'auto', ...own };
+  return settingElements(workload, settings).join('');
+}
+
 /** The user `default`, who creates other users, and the users of applications from `clickhouseUsers`, if any. */
-export const usersFile = (hasDatabases: boolean): string =>
-  file(`  <profiles><default/></profiles>
+export const usersFile = (profiles: string, hasDatabases: boolean): string =>
+  file(`  ${profiles}
   <quotas><default/></quotas>
   <users hide_in_preprocessed="true">
     <default>
@@ -219,12 +234,15 @@ const SETTING = /^[A-Za-z_][\w-]*(\.[A-Za-z_][\w-]*)*(\.@[A-Za-z_][\w-]*)?$/;
 /** XML has no way to write these: https://www.w3.org/TR/xml/#charsets */
 const NOT_IN_XML = /[\0-\x08\v\f\x0e-\x1f\ufffe\uffff]/;
 
+export const settingsFile = (workload: StatefulWorkload, settings: Settings): string =>
+  file(...settingElements(workload, settings));
+
 /**
  * Settings by their full names: `merge_tree.parts_to_throw_insert` is an element within `merge_tree`.
  *
  * @throws if they cannot be written as XML
  */
-export function settingsFile(workload: StatefulWorkload, settings: { readonly [name: string]: string }): string {
+function settingElements(workload: StatefulWorkload, settings: Settings): string[] {
   for (const [name, value] of Object.entries(settings)) {
     if (!SETTING.test(fillPlaceholders(name))) {
       warn(
@@ -244,7 +262,7 @@ export function settingsFile(workload: StatefulWorkload, settings: { readonly [n
     }
   }
   const parsed = Object.entries(settings).map(([name, value]) => ({ path: name.split('.'), value: String(value) }));
-  return file(...elements(parsed));
+  return elements(parsed);
 }
 
 interface Setting {
