@@ -96,6 +96,8 @@ export interface Cluster {
   readonly isFromProfile?: true;
   /** Whether the profile says that the policies of the guards are installed. */
   readonly hasGuardPolicies: boolean;
+  /** Present if the profile names a release whose policies hold budgets during an update. */
+  readonly holdsBudgets?: true;
 }
 
 /** The annotation of a Namespace with the users that OpenShift gives to its pods. */
@@ -115,7 +117,8 @@ export function clusterOf(profile: ClusterProfile | undefined, manifests: Manife
   return {
     isOpenShift,
     ...((profile?.nodes ?? profile?.storageClasses ?? profile?.volumes) && { isFromProfile: true }),
-    hasGuardPolicies: profile?.guardPolicies ?? false,
+    hasGuardPolicies: Boolean(profile?.guardPolicies),
+    ...(Number.parseInt(String(profile?.guardPolicies), 10) >= 2 && { holdsBudgets: true }),
     hasCriO: isOpenShift || (nodeObjects.length > 0 && nodeObjects.every(runsCriO)),
     nodes: nodes.length === 0 ? undefined : nodes,
     storageClasses: unionByName(profileClasses(profile), manifests.storageClasses.map(readStorageClass)),

@@ -24,6 +24,7 @@ import {
   validText,
   wholeNumberOf,
 } from '../manifest/fields';
+import { POLICIES_RELEASE } from '../manifest/guards/names';
 import type { Quantity } from '../manifest/quantity';
 import type { ManifestFile } from '../manifest/read';
 
@@ -122,8 +123,8 @@ export interface ClusterProfile {
   readonly nodes?: readonly ProfileNode[];
   readonly storageClasses?: readonly ProfileStorageClass[];
   readonly volumes?: readonly ProfileVolume[];
-  /** Whether the cluster has the policies of the guards for all namespaces. */
-  readonly guardPolicies?: boolean;
+  /** Whether the cluster has the policies of the guards for all namespaces, or the release that has written them. */
+  readonly guardPolicies?: boolean | string;
   /** The location of a field in the file. */
   readonly at: At;
 }
@@ -191,13 +192,22 @@ const volume: FieldReader<ProfileVolume> = record('a volume', {
   zone: absent(zoneField('a volume')),
 });
 
+const policiesRelease: FieldReader<boolean | string> = (value, path, reading) =>
+  typeof value === 'boolean' || (typeof value === 'string' && /^\d{1,4}\.\d{1,4}\.\d{1,4}$/.test(value))
+    ? value
+    : reading.mistake(
+        path,
+        'guardPolicies is no release of three numbers, and neither true nor false',
+        `write the release that has written the policies, such as ${POLICIES_RELEASE}`,
+      );
+
 const profile: FieldReader<Omit<ClusterProfile, 'at'>> = record('a cluster profile', {
   kubernetes: absent(validText('the version of Kubernetes')),
   featureGates: absent(mapOf('feature gates', () => [], flagOf('a feature gate'))),
   nodes: absent(listOf('nodes', MAX_NODES, node)),
   storageClasses: absent(listOf('storage classes', MAX_STORAGE_CLASSES, storageClass)),
   volumes: absent(listOf('volumes', MAX_VOLUMES, volume)),
-  guardPolicies: absent(flagOf('guardPolicies')),
+  guardPolicies: absent(policiesRelease),
 });
 
 /** Reads the description of a cluster. Never throws. */

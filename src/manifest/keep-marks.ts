@@ -12,3 +12,6 @@ export const KEEP_MARKS = {
 
 /** Without it, a kept object that Argo CD still tracks leaves the Application out of sync. */
 export const ARGO_IGNORES = { 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' } as const;
+
+/** Argo CD, Flux and Helm keep such an object when it leaves the manifests, and when they uninstall them. */
+export const KEPT = { ...ARGO_IGNORES, ...KEEP_MARKS.argo, ...KEEP_MARKS.helm, ...KEEP_MARKS.flux } as const;

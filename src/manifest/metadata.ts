@@ -1,4 +1,5 @@
 /** The metadata of an object of any kind, or of a template. */
+import { DISPOSABLE_ANNOTATION } from './annotations';
 import { typed } from './api/typed';
 import type { ObjectMeta, OwnerReference, StringMap } from './api/types';
 import type { JsonObject } from './json';
@@ -19,6 +20,9 @@ export const labelOf = (object: JsonObject | undefined, key: string): string | u
 
 export const annotationOf = (object: JsonObject | undefined, key: string): string | undefined =>
   annotationsOf(object)[key];
+
+export const isDeclaredDisposable = (object: JsonObject | undefined): boolean =>
+  annotationOf(object, DISPOSABLE_ANNOTATION) === 'true';
 
 /** The owner that manages the object, such as the StatefulSet of a pod. */
 export const controllingOwner = (object: JsonObject | undefined): OwnerReference | undefined =>

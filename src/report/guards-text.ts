@@ -1,11 +1,11 @@
 /** The output of `explain guards`: manifests that kubectl can apply, with the instructions as comments. */
-import { ORDER_GUARD_LABEL } from '../manifest/guards/names';
+import { ORDER_GUARD_LABEL, POLICIES_RELEASE } from '../manifest/guards/names';
 import { protectionMarker, sharedObjects } from '../manifest/guards/objects';
 
 export function guardsText(): string {
   const instructions = [
-    'The policies of both guards, for a whole cluster. Apply them once: they affect only StatefulSets that ask for a guard.',
-    'Keep them apart from the applications, and write guardPolicies: true in the cluster profile of each application.',
+    'The policies of both guards, for a whole cluster. Apply them once: they affect each StatefulDatabase, and each StatefulSet that asks for a guard.',
+    `Keep them apart from the applications, and write guardPolicies: ${POLICIES_RELEASE} in the cluster profile of each application.`,
     '',
     `For the order guard, give the StatefulSet itself the label ${ORDER_GUARD_LABEL}: "true".`,
     'For deletion protection, add this marker to its namespace. Here, the StatefulSet db has the volumeClaimTemplate data.',

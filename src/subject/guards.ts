@@ -4,9 +4,16 @@ import type { Problem } from '../cluster/problem';
 import type { Cluster } from '../environment';
 import type { Kubernetes } from '../environment/kubernetes';
 import { versionIn } from '../kubernetes/version';
-import { GUARDS_SINCE, ORDER_GUARD_LABEL, PROTECTION_LABEL, RELEASE_ANNOTATION } from '../manifest/guards/names';
+import {
+  DEFAULT_GUARDS,
+  GUARDS_SINCE,
+  ORDER_GUARD_LABEL,
+  PROTECTION_LABEL,
+  RELEASE_ANNOTATION,
+} from '../manifest/guards/names';
 import { claimPatternsOf } from '../manifest/guards/objects';
 import {
+  bindsBudgets,
   bindsOrderGuard,
   bindsProtection,
   hasOutdatedOrderGuard,
@@ -14,7 +21,7 @@ import {
   listsClaim,
   markersIn,
 } from '../manifest/guards/recognize';
-import { labelsOf } from '../manifest/metadata';
+import { annotationOf, labelsOf } from '../manifest/metadata';
 import { claimTemplates } from '../manifest/workloads';
 import type { ManifestObject, Manifests, StatefulSet, WrittenObject } from '../manifest/objects';
 
@@ -29,6 +36,14 @@ export interface GuardStates {
   readonly order: GuardState;
   readonly deletionProtection: GuardState;
 }
+
+/** Whether a database has a guard without asking for it. Such a guard need not be in force. */
+export const isByDefault = ({ raw }: WrittenObject, guard: keyof GuardStates): boolean =>
+  (annotationOf(raw, DEFAULT_GUARDS) ?? '').split(' ').includes(guard);
+
+/** Whether the cluster is known to have the policy that lets an update go before a drain. */
+export const hasBudgetPolicy = (set: WrittenObject, { others }: Manifests, cluster: Cluster): boolean =>
+  cluster.holdsBudgets ?? bindsBudgets(others, set);
 
 export const hasAdmissionPolicies = ({ version }: Kubernetes): boolean => versionIn(version)!.minor >= GUARDS_SINCE;
 

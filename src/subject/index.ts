@@ -1,4 +1,4 @@
-import { guardedProblem, guardsOf, type GuardStates } from './guards';
+import { guardedProblem, guardsOf, hasBudgetPolicy, type GuardStates } from './guards';
 import type { Inherited } from './inherited';
 import { findsPeers, type Names, namesOf } from './names';
 import type { ClaimTemplate } from './pods';
@@ -56,6 +56,8 @@ export interface Subject extends Placed, Traits {
   readonly scaling?: Scaling;
   readonly cluster: Cluster;
   readonly guards: GuardStates;
+  /** Whether the order guard lets an update go before a drain. With minReadySeconds, it does not. */
+  readonly isBudgetHeld: boolean;
   /** Present for a running StatefulSet, whose pods count where they are. */
   readonly running?: Running;
   /** Present for the StatefulSet that a change leaves, with its old pods and volumes. */
@@ -117,6 +119,7 @@ export function subjectOf(
     cluster,
     ...placementOf(set, kubernetes, cluster, replicas),
     guards,
+    isBudgetHeld: guards.order === 'on' && !problem.minReady && hasBudgetPolicy(set, manifests, cluster),
     problem: guardedProblem(problem, guards, set, manifests),
   };
 }

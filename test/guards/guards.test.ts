@@ -3,7 +3,7 @@ import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { PercentOrAbsolute } from 'cdk8s-plus-28';
 import { ownPolicies, releasedGuards } from './releases';
-import { BOTH, guarded, sharedPolicies, namespaceObject, textOf } from './program';
+import { BOTH, budgetPolicy, guarded, sharedPolicies, namespaceObject, textOf } from './program';
 import { KubernetesVersion, ClaimRetention, ReadinessModel, StatefulWorkloadProps, UpdateStrategy } from '../../src';
 import { CORE } from '../../src/cli/core';
 import { affectedBy } from '../../src/plan/report';
@@ -19,7 +19,7 @@ import { warningsOf } from '../constructs/warnings';
 const folder = temporaryFolder();
 const voters = (props: StatefulWorkloadProps = {}): any[] =>
   guarded('shop', { readinessModel: ReadinessModel.MAJORITY, ...props });
-const GUARDED = textOf([...voters(), ...ownPolicies('shop')]);
+const GUARDED = textOf([...voters(), ...ownPolicies('shop'), ...budgetPolicy()]);
 const UNGUARDED = textOf(voters({ guards: undefined }));
 const WITHOUT_POLICIES = textOf(voters());
 const POSTGRESQL = textOf([...sharedPolicies(), ...manifestsOf((chart) => orders(chart, { guards: BOTH }))]);
@@ -91,7 +91,7 @@ describe('prove', () => {
     ['the policies of one StatefulSet', GUARDED],
     ['renamed and reworded policies', GUARDED.replaceAll('shop.db.', 'team-').replaceAll('until all pods of', 'for')],
     ['the policies of `explain`', `${WITHOUT_POLICIES}\n---\n${POLICIES}`],
-    ['the cluster profile', WITHOUT_POLICIES, profile('guardPolicies: true')],
+    ['the cluster profile', WITHOUT_POLICIES, profile('guardPolicies: 2.0.0')],
   ])('counts on %s', (_, text, options = {}) => {
     expect(judge(text, options)).toEqual({ update: 'PROVED', findings: 0, isProtected: true });
   });
@@ -180,7 +180,7 @@ describe('prove', () => {
     const stated = prove(read(text), {}).sets[0].cells.find(
       ({ guarantee, verdict }) => guarantee.startsWith('stated/') && verdict === 'REFUTED',
     );
-    expect(stated).toMatchObject({ diagnostic: { advice: expect.stringContaining('guardPolicies: true') } });
+    expect(stated).toMatchObject({ diagnostic: { advice: expect.stringContaining('guardPolicies: 2.0.0') } });
     expect(prove(read(text), profile('guardPolicies: true')).exitCode).toBe(0);
     expect(prove(read(`${text}\n---\n${POLICIES}`), {}).exitCode).toBe(0);
   });

@@ -106,11 +106,11 @@ describe('protection that stays behind', () => {
   });
 });
 
-test('a change of the first ordinal gets a warning', () => {
+test('a change of the first ordinal gets a warning, and fails if the guard keeps a pod', () => {
   const startingAt = (ordinalsStart: number): string =>
     flatText(planned([...SHARED, ...installed()], [...SHARED, ...installed({ replicas: 1, ordinalsStart })]));
   expect(startingAt(2)).toMatch(/^WARNING.*2 pods below db-2 can stop at once/);
-  expect(startingAt(1)).toContain('kubectl delete pod db-2 -n shop');
+  expect(startingAt(1)).toMatch(/^BREAKS.*kubectl delete pod db-2 --ignore-not-found -n shop/);
 });
 
 test('a merge fails if it ends a guard that stays in the manifests', () => {

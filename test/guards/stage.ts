@@ -1,8 +1,14 @@
 /** The StatefulSet `db` of one namespace on a real control plane, with a record of the controller's deletions. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Diagnosis } from '../../src/diagnose';
 import type { Gates } from '../../src/kubernetes/gates';
 import { Bench, Distribution, isReady } from '../cluster-bench/bench';
 import { soundCondition } from '../cluster-bench/pod-faults';
+import { diagnosisOfText } from '../diagnose/live';
 import { pause } from '../nodes/processes';
+
+const UNSTICK = join(__dirname, '../../docs/how-to/unstick-a-rollout.md');
 
 /** The pods whose probe fails: by UID, or by namespace and name if a replacement fails too. */
 const sick = new Set<string>();
@@ -121,6 +127,20 @@ export class Stage {
       );
       return items.some((event: any) => message.test(event.message) && event.count > 4);
     });
+  }
+
+  /** The answer to the manual's command. */
+  public async diagnosis(): Promise<Diagnosis> {
+    const [listing] = /^kubectl get \S+ -o yaml/m.exec(readFileSync(UNSTICK, 'utf8'))!;
+    const live = await this.bench.type(`${listing} -n ${this.namespace}`);
+    return diagnosisOfText(live, { clock: { now: Date.now() / 1000, isPiped: true } });
+  }
+
+  /** Types each command that `diagnose` prints for the StatefulSet, and returns its state. */
+  public async followDiagnosis(): Promise<string> {
+    const [{ state, steps }] = (await this.diagnosis()).sets;
+    for (const command of steps.flatMap((step) => step.command ?? [])) await this.bench.type(command);
+    return state;
   }
 
   public settled(): Promise<void> {

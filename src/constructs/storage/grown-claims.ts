@@ -1,13 +1,10 @@
 /** Claims that have outgrown their template, which cannot change: each is an object of the chart. */
 import type { ApiObject } from 'cdk8s';
 import type { VolumeClaimTemplate } from './volume-claim-template';
-import { ARGO_IGNORES, KEEP_MARKS } from '../../manifest/keep-marks';
+import { KEPT } from '../../manifest/keep-marks';
 import type * as kplus from '../kplus';
 import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
-
-/** Fewer replicas take claims out of the chart. These marks keep each tool from deleting them. */
-const KEPT = { ...ARGO_IGNORES, ...KEEP_MARKS.argo, ...KEEP_MARKS.helm, ...KEEP_MARKS.flux };
 
 /** @returns the claims, which have to be applied before the set: its controller would create them in the old size */
 export function grownClaims(
@@ -39,6 +36,7 @@ export function grownClaims(
         name: `${template.name}-${workload.name}-${ordinal}`,
         namespace,
         labels: { ...metadata.labels, ...matchLabels },
+        // Fewer replicas take claims out of the chart.
         annotations: { ...metadata.annotations, ...KEPT },
       },
       () => ({ ...spec, resources: { requests: { storage: storage.asString() } } }),

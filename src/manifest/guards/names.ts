@@ -3,6 +3,9 @@
 /** ValidatingAdmissionPolicy is stable from this minor version of Kubernetes on. */
 export const GUARDS_SINCE = 30;
 
+/** The release that has last changed the policies. A cluster profile names it. */
+export const POLICIES_RELEASE = '2.0.0';
+
 /** A label of a StatefulSet, with the value `true`. */
 export const ORDER_GUARD_LABEL = 'cdk8s-stateful/order-guard';
 
@@ -23,3 +26,9 @@ export const UNLIST_ANNOTATION = 'cdk8s-stateful/may-be-unlisted';
 
 /** An annotation of a StatefulSet, for a dry run. The API server answers with a warning if the order guard sees it. */
 export const CHECK_ANNOTATION = 'cdk8s-stateful/check';
+
+/**
+ * An annotation of a database's StatefulSet: the guards that its program has not asked for, between spaces, such as
+ * `order deletionProtection`. A cluster without their policies is no fault.
+ */
+export const DEFAULT_GUARDS = 'cdk8s-stateful/default-guards';

@@ -1,8 +1,17 @@
 /** The objects of the guards: the policies of a cluster, and the marker of a StatefulSet. */
 import { PROTECTED_CLAIMS, PROTECTION_LABEL } from './names';
-import { DELETIONS_POLICY, GUARDED, OF_ANY_SET, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
+import {
+  BUDGET_POLICY,
+  DELETIONS_POLICY,
+  GUARDED,
+  OF_ANY_SET,
+  PROTECTION_POLICY,
+  STATUS_POLICY,
+  WATCH_POLICY,
+} from './policies';
 import type { StringMap } from '../api/types';
 import type { JsonObject } from '../json';
+import { KEPT } from '../keep-marks';
 import { annotationOf, objectName } from '../metadata';
 import { WAVE } from '../sync-step';
 import { claimNames, claimTemplates, podSpec } from '../workloads';
@@ -23,14 +32,6 @@ export interface GuardObject {
   readonly metadata: { readonly name: string; readonly labels?: StringMap; readonly annotations?: StringMap };
   readonly [field: string]: unknown;
 }
-
-/** Argo CD, Flux and Helm keep such an object when it leaves the manifests, and when they uninstall them. */
-const KEPT: StringMap = {
-  'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
-  'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
-  'helm.sh/resource-policy': 'keep',
-  'kustomize.toolkit.fluxcd.io/prune': 'disabled',
-};
 
 interface Binding {
   /** It selects the parameters of the policy. */
@@ -68,10 +69,11 @@ function policyAndBinding(job: string, spec: JsonObject, { selector, isKept, onl
 /** The end of the name of WATCH_POLICY. If the policy of 1.6.0 lacks its parameter, the error has only that name. */
 export const WATCH_NAME = 'order-guard-watch';
 
-/** The four policies of a cluster, with their bindings. */
+/** The five policies of a cluster, with their bindings. */
 export const sharedObjects = (): GuardObject[] => [
   ...policyAndBinding('order-guard', DELETIONS_POLICY, { selector: GUARDED }),
   ...policyAndBinding('order-guard-status', STATUS_POLICY, { selector: OF_ANY_SET }),
+  ...policyAndBinding('order-guard-budget', BUDGET_POLICY, { selector: GUARDED }),
   ...policyAndBinding(WATCH_NAME, WATCH_POLICY, { selector: {}, isKept: true, onlyWarns: true }),
   ...policyAndBinding('deletion-protection', PROTECTION_POLICY, {
     selector: { matchExpressions: [{ key: PROTECTION_LABEL, operator: 'Exists' }] },

@@ -168,6 +168,44 @@ export const WATCH_POLICY: JsonObject = {
   ],
 };
 
+const POD_LABELS = 'params.spec.template.metadata.labels';
+
+/**
+ * A waiting drain and a waiting update both go on when a pod becomes ready, and neither sees the other in time. So the
+ * update goes first: when all pods are ready, the budget may not allow more evictions until the update has had its turn.
+ * The policy never holds a budget while a pod is down, because the update may then wait for the drained node.
+ * With minReadySeconds the drain goes first anyway, because the budget counts ready pods, and the guard available pods.
+ *
+ * After a refusal, the budget's controller writes the condition SyncFailed, and would then wait for the next event
+ * (disruption.go:failSafe). The policy refuses that write too, so that the controller tries again.
+ */
+export const BUDGET_POLICY: JsonObject = {
+  failurePolicy: 'Ignore',
+  paramKind: STATEFUL_SET,
+  matchConstraints: { resourceRules: [rule('policy', 'UPDATE', 'poddisruptionbudgets/status')] },
+  matchConditions: named({
+    'of-this-set': `has(object.spec.selector) &&
+      (!has(object.spec.selector.matchLabels) || object.spec.selector.matchLabels.all(k,
+        k in ${POD_LABELS} && ${POD_LABELS}[k] == object.spec.selector.matchLabels[k])) &&
+      object.spec.selector.?matchExpressions.orValue([]).all(e, (e.operator in ['In', 'Exists']) ==
+        (e.key in ${POD_LABELS} && (!has(e.values) || ${POD_LABELS}[e.key] in e.values)))`,
+    'without-a-delay': `${hasLabel('params')} && params.spec.?minReadySeconds.orValue(0) == 0`,
+    'unfinished': `params.status.?observedGeneration.orValue(0) < params.metadata.generation ||
+      params.status.replicas > params.spec.replicas ||
+      (params.spec.updateStrategy.type == 'RollingUpdate' && params.status.?updatedReplicas.orValue(0) <
+        params.status.replicas - params.spec.updateStrategy.?rollingUpdate.?partition.orValue(0))`,
+  }),
+  validations: [
+    validation(
+      `(object.status.disruptionsAllowed <= oldObject.status.disruptionsAllowed ||
+        [object.status.expectedPods, params.spec.replicas, params.status.replicas].exists(n, object.status.currentHealthy < n)) &&
+       !object.status.?conditions.orValue([]).exists(c,
+         c.reason == 'SyncFailed' && c.message.contains('ValidatingAdmissionPolicy'))`,
+      `'order guard: evictions wait for the update of ' + params.metadata.name`,
+    ),
+  ],
+};
+
 const annotation = (object: string, key: string): string => `${object}.metadata.?annotations[?'${key}'].orValue('')`;
 const isReleased = (object: string): string => `${annotation(object, RELEASE_ANNOTATION)} == 'true'`;
 const ownerOf = (marker: string): string => `${marker}.metadata.?labels[?'${PROTECTION_LABEL}'].orValue('')`;
@@ -212,7 +250,7 @@ export const PROTECTION_POLICY: JsonObject = {
       `request.resource.resource != 'namespaces' && !(request.operation == 'DELETE' && variables.isMarker) &&
        !(variables.isEdited && ${ownerOf('object')} != ${ownerOf('oldObject')})`,
       `'deletion protection: ' + variables.name + ' is needed to keep the PVCs ' + variables.claims + ' of ' + variables.owner +
-       '. To give them up on purpose, first run: kubectl annotate serviceaccount ' + params.metadata.name + variables.release`,
+       '. If this command has deleted other objects, as replace --force does, apply them again. To give the PVCs up on purpose, first run: kubectl annotate serviceaccount ' + params.metadata.name + variables.release`,
     ),
     validation(
       '!variables.isEdited || variables.unlisted.size() == 0',

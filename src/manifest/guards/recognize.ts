@@ -2,7 +2,7 @@
 import { DELETIONS_POLICY_1_6, PROTECTION_POLICY_1_6, STATUS_POLICY_1_6, WATCH_POLICY_1_6 } from './earlier-policies';
 import { PROTECTED_CLAIMS, PROTECTION_LABEL, RELEASE_ANNOTATION } from './names';
 import { BINDING_KIND, NAMESPACE_LABEL, POLICY_KIND } from './objects';
-import { DELETIONS_POLICY, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
+import { BUDGET_POLICY, DELETIONS_POLICY, PROTECTION_POLICY, STATUS_POLICY, WATCH_POLICY } from './policies';
 import { hasKnownMessages, rejectionOfBinding, rejectionOfPolicy } from './validity';
 import { typed } from '../api/typed';
 import type { StringMap } from '../api/types';
@@ -30,7 +30,7 @@ const contentOf = (spec: Json | undefined): string =>
     );
   });
 
-export type Job = 'deletions' | 'status' | 'watch' | 'protection';
+export type Job = 'deletions' | 'status' | 'budget' | 'watch' | 'protection';
 
 /** A policy of the guards, as some release wrote it. */
 export interface KnownPolicy {
@@ -43,6 +43,7 @@ export interface KnownPolicy {
 const POLICIES: readonly KnownPolicy[] = [
   { job: 'deletions', spec: DELETIONS_POLICY },
   { job: 'status', spec: STATUS_POLICY },
+  { job: 'budget', spec: BUDGET_POLICY },
   { job: 'watch', spec: WATCH_POLICY },
   { job: 'protection', spec: PROTECTION_POLICY },
   { job: 'deletions', spec: DELETIONS_POLICY_1_6, isOutdated: true },
@@ -190,13 +191,21 @@ export function orderBindingsOf(
   ];
 }
 
-/** Whether the three policies of the order guard apply to a StatefulSet that has its label. */
+/** Whether the three policies that order the deletions apply to a StatefulSet that has its label. */
 export const bindsOrderGuard = (objects: readonly WrittenObject[], set: WrittenObject): boolean =>
   new Set(
     orderBindingsOf(objects, set)
       .filter(isInForce)
       .map(({ job }) => job),
   ).size === 3;
+
+/** Whether the policy that holds budgets during an update applies to it. Releases before 2.0.0 had none. */
+export const bindsBudgets = (objects: readonly WrittenObject[], { name, namespace, raw }: WrittenObject): boolean =>
+  bindingsFor(objects, 'budget', {
+    namespace,
+    object: { labels: {} },
+    parameters: { name, labels: labelsOf(raw) },
+  }).some(isInForce);
 
 /** Whether the policy of 1.6.0 judges the deletions of its pods. One refusal is enough, so a present policy changes nothing. */
 export const hasOutdatedOrderGuard = (objects: readonly WrittenObject[], set: WrittenObject): boolean =>

@@ -1,8 +1,6 @@
 /** Data that their authors have declared disposable. Only the old version counts, so no change can excuse itself. */
 import type { Surroundings } from './surroundings';
-import { DISPOSABLE_ANNOTATION } from '../../manifest/annotations';
-import type { JsonObject } from '../../manifest/json';
-import { annotationOf } from '../../manifest/metadata';
+import { isDeclaredDisposable } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { claimNames, claimTemplates, podSpec } from '../../manifest/workloads';
@@ -13,9 +11,6 @@ import { hasNamespace, identityOf } from '../apply/applied';
 
 /** Kinds that have data, or whose pods have. */
 export const WITH_DATA = ['PersistentVolumeClaim', 'StatefulSet', ...new Set(RESOURCES.map(({ kind }) => kind))];
-
-export const isDeclaredDisposable = (object: JsonObject | undefined): boolean =>
-  annotationOf(object, DISPOSABLE_ANNOTATION) === 'true';
 
 export const hasData = (object: WrittenObject): boolean =>
   ['StatefulSet', 'Deployment'].includes(object.kind)

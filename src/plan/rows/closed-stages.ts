@@ -1,11 +1,12 @@
 /** Gives the removal of disposable data one line, in the place of the rows about each loss. */
 import { DISPOSABLE_ANNOTATION } from '../../manifest/annotations';
 import { unique } from '../../manifest/grouped';
+import { isDeclaredDisposable } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
 import { claimNames, podSpec } from '../../manifest/workloads';
 import { type Applied, hasNamespace, isSet, latestOf } from '../apply/applied';
-import { hasData, isDeclaredDisposable, isDisposable, WITH_DATA } from '../changes/disposable';
+import { hasData, isDisposable, WITH_DATA } from '../changes/disposable';
 import type { Surroundings } from '../changes/surroundings';
 import type { Consequence, ObjectPlan, Plan, SetPlan } from '../report';
 import { detail } from '../rules/details';

@@ -71,7 +71,7 @@ export function applyUnit(unit: PlanUnit, context: UnitContext): AppliedUnit {
   });
   const asked = syncOf(appliers, results, otherUnits);
   const sync = hasAdmissionPolicies(kubernetes)
-    ? withDeletionProtection(asked, context.profile?.guardPolicies ?? false)
+    ? withDeletionProtection(asked, Boolean(context.profile?.guardPolicies))
     : asked;
   return { unit, context, sync, pruned: prunedIn(sync), tryManifest, diagnostics };
 }

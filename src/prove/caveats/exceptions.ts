@@ -26,6 +26,9 @@ const needsWorkingInstall = (subject: Subject): boolean =>
   !takesUnreadyFirst(subject) &&
   !subject.problem.recreates;
 
+/** The proof is without the order guard, but the cluster may enforce it. */
+const UNSEEN_POLICIES = 'policies of the order guard that these files do not show';
+
 /** The probes of these engines pass on a server that is cut off from the other servers. */
 const READY_WHEN_CUT_OFF = ['mongodb', 'rabbitmq', 'redis', 'valkey'];
 
@@ -65,6 +68,10 @@ export function exceptionsOf(subject: Subject): Caveat[] {
     ...unless(
       ['rollout/recovers'],
       (partition > 0 || needsWorkingInstall(subject)) && 'a broken image at the first install',
+    ),
+    ...unless(
+      ['rollout/recovers'],
+      subject.guards.order === 'no policies' && subject.parallel && replicas > 1 && UNSEEN_POLICIES,
     ),
     ...unseenByGuard(subject).flatMap((event) => unless(ROLLOUT_SPARES, event)),
   ];

@@ -32,7 +32,10 @@ export const deadline: Finder = ({ subject }) => {
   const containers = allContainers(spec);
   const stop = Math.min(spec.terminationGracePeriodSeconds ?? 0, Math.max(...containers.map(secondsOfHook)));
   const seconds = stop + Math.max(...containers.map(secondsUntilProbed));
-  if (seconds <= SECONDS) return [assumed(`each pod stops and is ready again within ${MINUTES} minutes`)];
+  // The order guard lets a drain wait for an update, also if these files do not show its policies.
+  const mayWait = subject.guards.order !== 'off' && !subject.problem.minReady && subject.replicas > 1;
+  const update = mayWait ? ', and so do all pods together if an update is under way' : '';
+  if (seconds <= SECONDS) return [assumed(`each pod stops and is ready again within ${MINUTES} minutes${update}`)];
   return [
     unknown(
       `preStop and the first probe can take ${seconds} seconds, and a managed cluster may wait only ${MINUTES} minutes for a node`,

@@ -11,6 +11,7 @@ import {
 } from './fewest-ready';
 import { plural } from '../../base/format';
 import { type Edit, EDIT_DRAIN_ANY_NODE, EDIT_REPLICAS, EDIT_TEMPLATE, type Problem } from '../../cluster/problem';
+import { POLICIES_RELEASE } from '../../manifest/guards/names';
 import type { Operation, Stated } from '../../manifest/stated';
 import { type Subject, subjectWith } from '../../subject';
 import { authorOf } from '../../subject/construct-words';
@@ -134,13 +135,19 @@ function trials({ pods = 0, during = [] }: Stated, set: Traits, faults: number):
 const SECONDS_BETWEEN_EVICTIONS = 5;
 
 const MIN_READY = 'minReady: Duration.seconds(10)';
-/** A database has no such property: the order guard sets the field. */
+/** A database has no such property. */
 const WAIT = { yaml: 'minReadySeconds: 10', workload: MIN_READY, plus: MIN_READY, database: 'guards: { order: true }' };
+
+function lineAgainstRace(subject: Subject): string {
+  if (subject.guards.order !== 'off' && !subject.problem.minReady)
+    return `the policies of the guards of release ${POLICIES_RELEASE}`;
+  return WAIT[authorOf(subject) ?? (ownEngineOf(subject) === undefined ? 'yaml' : 'database')];
+}
 
 /**
  * In the model, a sync and an eviction each see all earlier steps. In a cluster, a waiting drain and a waiting update
  * both go on when a pod becomes ready, and neither sees the other in time. The budget counts ready pods and the update
- * available pods, so with minReadySeconds the drain goes first.
+ * available pods, so with minReadySeconds the drain goes first. The order guard lets the update go first instead.
  */
 function race({ pods = 0, during = [] }: Stated, subject: Subject): Omit<Caveat, 'claims'>[] {
   if (!during.includes('drain') || during.length === 1) return [];
@@ -149,12 +156,11 @@ function race({ pods = 0, during = [] }: Stated, subject: Subject): Omit<Caveat,
   const evictions = afterEviction(set, least);
   const isWaiting = (subject.manifest.object.spec.minReadySeconds ?? 0) > SECONDS_BETWEEN_EVICTIONS;
   const isClose = during.includes('update') && evictions.isReached && evictions.pods - takenByUpdate(set) < pods;
-  if (!isClose || (isWaiting && waitsForAll(set))) return exceptions(SAME_MOMENT);
-  const line = WAIT[authorOf(subject) ?? (ownEngineOf(subject) === undefined ? 'yaml' : 'database')];
+  if (!isClose || subject.isBudgetHeld || (isWaiting && waitsForAll(set))) return exceptions(SAME_MOMENT);
   const words = 'a drain during an update can stop one pod too many, in the moment when a pod becomes ready';
   return [
     ...exceptions(SAME_MOMENT),
-    { effect: 'exception', words, limit: waitsForAll(set) ? { removedBy: line } : {} },
+    { effect: 'exception', words, limit: waitsForAll(set) ? { removedBy: lineAgainstRace(subject) } : {} },
   ];
 }
 

@@ -2,7 +2,9 @@
  * The overview that misses no change of the program. A database has its properties and their effects, without the
  * scripts, helper images and rights that the library chooses. Any other object has all of its fields.
  */
-import { guardPoliciesIn } from '../../manifest/guards/recognize';
+import { protectionMarker } from '../../manifest/guards/objects';
+import { PROTECTION_LABEL } from '../../manifest/guards/names';
+import { entriesIn, guardPoliciesIn, isMarker } from '../../manifest/guards/recognize';
 import { hiddenText } from '../../manifest/secrets/public-values';
 import { fieldLines, objectLines } from './fields';
 import { type Fact, factsOfObject, titleOf } from './objects';
@@ -17,7 +19,7 @@ import type { Subject } from '../../subject';
 import { databaseOf } from '../../subject/database';
 import { isMigration, ownerAmong } from '../../subject/database/parts';
 import { propertiesOf } from '../../subject/database/properties';
-import { annotationOf, annotationsOf } from '../../manifest/metadata';
+import { annotationOf, annotationsOf, labelOf } from '../../manifest/metadata';
 
 export function overviewText(sets: readonly Subject[], manifests: Manifests): string {
   const databases = sets.filter((set) => databaseOf(set)?.properties !== undefined);
@@ -46,7 +48,16 @@ export function overviewText(sets: readonly Subject[], manifests: Manifests): st
   ].join('\n');
 }
 
-const describeWhole = (object: WrittenObject): string => paragraph(titleOf(object), objectLines(object.raw));
+const describeWhole = (object: WrittenObject): string =>
+  paragraph(titleOf(object), markerLines(object) ?? objectLines(object.raw));
+
+/** Undefined unless it is a marker as the library writes it. */
+function markerLines(object: WrittenObject): string[] | undefined {
+  if (!isMarker(object)) return undefined;
+  const claims = entriesIn(object).join(' ');
+  const usual = protectionMarker(labelOf(object.raw, PROTECTION_LABEL)!, claims) as JsonObject;
+  return objectLines(usual).join() === objectLines(object.raw).join() ? [`protects ${claims}`] : undefined;
+}
 
 function lossLines(set: Subject, manifests: Manifests): string[] {
   const table = findLosses(set, manifests);

@@ -5,7 +5,7 @@ import { CORE } from '../../../src/cli/core';
 import { prove, type ProveOptions } from '../../../src/prove';
 import { runCli, temporaryFolder } from '../../cli/fake';
 import { MESSAGE_EDITS, REJECTED_EDITS, edited } from '../../guards/edits';
-import { BOTH, guarded, sharedPolicies, textOf } from '../../guards/program';
+import { BOTH, budgetPolicy, guarded, sharedPolicies, textOf } from '../../guards/program';
 import { ownPolicies, releasedGuards } from '../../guards/releases';
 import { changed } from '../../plan/manifests';
 import { profile, read } from '../manifests';
@@ -42,7 +42,7 @@ const prefixed = (text: string): string => kustomized(text, ({ name }) => ({ nam
 const withLabel = (label: string): string => shared(changed(APPLICATION, '"cdk8s-stateful/order-guard":"true"', label));
 
 test.each([
-  ['its own policies', OWN],
+  ['its own policies', shared(OWN, textOf(budgetPolicy()))],
   ['shared policies', shared(APPLICATION)],
   ['shared policies in another namespace', kustomized(shared(APPLICATION), () => ({ namespace: 'prod' }))],
   [
@@ -149,7 +149,7 @@ test.each(MESSAGE_EDITS)('a policy with $title stays in force', (edit) => {
 });
 
 test.each([
-  ['no policies', APPLICATION, 'do not show whether the cluster has.*guardPolicies: true'],
+  ['no policies', APPLICATION, 'do not show whether the cluster has.*guardPolicies: 2.0.0'],
   [
     'a message that may not compile',
     shared(APPLICATION, changed(POLICIES, "variables.waits + ' until all", "variables.slot + ' until all")),
@@ -198,6 +198,6 @@ describe('in a repository', () => {
   });
 
   test('the policies of another unit are not counted on', () => {
-    expect(proved({ platform: POLICIES, shop: APPLICATION }).out).toContain('write guardPolicies: true');
+    expect(proved({ platform: POLICIES, shop: APPLICATION }).out).toContain('write guardPolicies: 2.0.0');
   });
 });

@@ -1,5 +1,7 @@
 /** Guards that a change adds or removes, and the objects that stay in the cluster afterwards. */
+import { lostTurns } from './drains';
 import { isRefusedEdit } from './markers';
+import { movedOrdinals } from './ordinals';
 import { toRelease } from './release';
 import { CLUSTER, kubectl } from '../../../advice/kubectl';
 import { markerNameOf } from '../../../manifest/guards/objects';
@@ -36,7 +38,11 @@ export const changedGuards = ruleFor(['updated', 'unchanged', 'removed'], (chang
   const gains = (guard: keyof GuardStates): boolean => before[guard] !== 'on' && after[guard] === 'on';
   const left = leftMarkers(change);
   const isRetentionRefused = kind !== 'removed' && left.length > 0 && deletesOnScaleDown(change.after);
+  // The cluster may have the policies although these files do not show them.
+  const mayBeGuarded = kind !== 'removed' && ['on', 'no policies'].includes(after.order);
+  const hazards = mayBeGuarded ? [movedOrdinals(change), lostTurns(change)].flatMap((each) => each ?? []) : [];
   const cautions = [
+    ...hazards.flatMap(({ details }) => details),
     ...detailIf(
       loses('order') && kind !== 'removed',
       'loses',
@@ -49,14 +55,14 @@ export const changedGuards = ruleFor(['updated', 'unchanged', 'removed'], (chang
     ),
     ...left.flatMap((marker) => describeLeftMarker(marker, change, isRetentionRefused)),
     ...(gains('order') ? lateGuard(change) : []),
-    ...(after.order === 'on' ? movedOrdinals(change) : []),
   ];
   const notes = [
     ...detailIf(gains('order'), 'adds', `the order guard: ${whatWaits(change.after)} until all pods are ready`),
     ...detailIf(gains('deletionProtection'), 'adds', 'deletion protection for the PVCs and their namespace'),
     ...(kind === 'removed' ? [] : [...replacedPolicies(change), ...earlierProtection(change)]),
   ];
-  if (cautions.length > 0) return (isRetentionRefused ? breaks : warning)('guards', [...cautions, ...notes]);
+  const fails = isRetentionRefused || hazards.some((hazard) => hazard.fails);
+  if (cautions.length > 0) return (fails ? breaks : warning)('guards', [...cautions, ...notes]);
   return notes.length === 0 ? undefined : { rule: 'guards', headline: 'CHANGES', fails: false, details: notes };
 });
 
@@ -85,7 +91,7 @@ function leftMarkers({ manifest, surroundings }: Existing): WrittenObject[] {
 
 function describeLeftMarker(
   { namespace, name }: WrittenObject,
-  { kind }: Existing,
+  { kind, after }: Existing,
   isRetentionRefused: boolean,
 ): Detail[] {
   const stays = 'deletion protection is removed from the manifests, and stays in force until you release it';
@@ -94,6 +100,7 @@ function describeLeftMarker(
   return [
     detail('guard', stays),
     ...detailIf(isRetentionRefused, 'stuck', `with whenScaled: Delete, ${blocks}`),
+    ...detailIf(after.problem.whenDeletedDelete, 'caution', `with whenDeleted: Delete, ${DELETION_WAITS} until then`),
     ...detailIf(
       !isRetentionRefused && kind !== 'removed',
       'caution',
@@ -108,10 +115,16 @@ function describeLeftMarker(
   ];
 }
 
+const DELETION_WAITS = 'a foreground deletion of the StatefulSet never ends';
+
 /** No manifest shows a marker that an earlier change has left. */
 function earlierProtection({ before, after }: Existing): Detail[] {
-  if (deletesOnScaleDown(before) || !deletesOnScaleDown(after) || after.guards.deletionProtection !== 'off') return [];
-  const purpose = 'if it once had deletion protection, release that, or a pod does not return after a scale-down:';
+  if (after.guards.deletionProtection !== 'off' || after.claims.length === 0) return [];
+  const begins = (field: 'whenScaledDelete' | 'whenDeletedDelete'): boolean =>
+    after.problem[field] && !before.problem[field];
+  if (!begins('whenScaledDelete') && !begins('whenDeletedDelete')) return [];
+  const effect = begins('whenScaledDelete') ? 'a pod does not return after a scale-down' : DELETION_WAITS;
+  const purpose = `if it once had deletion protection, release that, or ${effect}:`;
   return [toRelease(after.namespace, 'serviceaccount', markerNameOf(after.name), purpose)];
 }
 
@@ -147,31 +160,6 @@ function lateGuard({ after, run, surroundings }: Existing): Detail[] {
       `the order guard is not yet in force when the first pod stops, and no guarantee can count on it then: ${order}`,
     ),
     detail('instead', 'add the guard in an earlier merge'),
-  ];
-}
-
-/** The policy compares ordinals with the counts of the status, and those include the pods outside of the new range. */
-function movedOrdinals({ before, after, name, namespace }: Existing): Detail[] {
-  if (before.start === after.start || before.replicas === 0) return [];
-  const highest = before.start + before.replicas - 1;
-  const below = Math.min(after.start - before.start, before.replicas);
-  const removesTop = highest >= after.start + after.replicas;
-  // The status counts pods, so the highest pod passes only if no ordinal below it is unused or outside of the range.
-  const waits = removesTop && (below > 0 || before.start > after.start + after.replicas);
-  return [
-    detail(
-      'guard',
-      `the order guard does not cover a change of the first ordinal${below > 1 ? `: the ${below} pods below ${name}-${after.start} can stop at once` : ''}`,
-    ),
-    detail('instead', 'move the first ordinal by one in each merge, and change replicas in another merge'),
-    ...(waits
-      ? [
-          recipe('if stuck', [
-            { words: 'the guard can hold up the surplus pods. Delete them yourself, from the highest down:' },
-            command(kubectl({ namespace }, ['delete', 'pod', `${name}-${highest}`])),
-          ]),
-        ]
-      : []),
   ];
 }
 

@@ -1,12 +1,12 @@
 /** The rules that depend on the declaration that data are disposable. rows/closed-stages.ts has their removal. */
 import { appliesOthers } from './contents';
 import { DISPOSABLE_ANNOTATION } from '../../../manifest/annotations';
-import { identify } from '../../../manifest/metadata';
+import { identify, isDeclaredDisposable } from '../../../manifest/metadata';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { isKind } from '../../../manifest/registered';
 import { isDatabase } from '../../../subject/database';
 import { workloadPods } from '../../../subject/pods';
-import { hasData, isDeclaredDisposable, isDisposable, WITH_DATA } from '../../changes/disposable';
+import { hasData, isDisposable, WITH_DATA } from '../../changes/disposable';
 import { isCache } from '../../changes/persistence';
 import type { Surroundings } from '../../changes/surroundings';
 import type { Consequence, Detail } from '../../report';

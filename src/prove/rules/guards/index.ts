@@ -5,7 +5,7 @@ import { GUARDS_SINCE } from '../../../manifest/guards/names';
 import type { Subject } from '../../../subject';
 import { takesSeveralPods } from '../../../subject/guards';
 import type { StaticRule } from '../rule';
-import { type GuardFinding, ORDER_GUARD, PROTECTION, titleOf } from './finding';
+import { type GuardFinding, ORDER_GUARD, PROTECTION, stateOf, titleOf } from './finding';
 
 const id = 'hygiene/guards';
 
@@ -26,8 +26,8 @@ export const guards: StaticRule = {
 
 const unavailable = (subject: Subject): GuardFinding[] =>
   [
-    ...(subject.guards.order === 'unavailable' ? [ORDER_GUARD] : []),
-    ...(subject.guards.deletionProtection === 'unavailable' ? [PROTECTION] : []),
+    ...(stateOf(subject, 'order') === 'unavailable' ? [ORDER_GUARD] : []),
+    ...(stateOf(subject, 'deletionProtection') === 'unavailable' ? [PROTECTION] : []),
   ].map((guard) => ({
     severity: 'error',
     message: `${titleOf(guard, subject)} is not available on Kubernetes ${subject.kubernetes.version}`,
@@ -36,7 +36,7 @@ const unavailable = (subject: Subject): GuardFinding[] =>
   }));
 
 function severalAtOnce(subject: Subject): GuardFinding[] {
-  if (['off', 'unavailable'].includes(subject.guards.order) || !takesSeveralPods(subject.manifest)) return [];
+  if (['off', 'unavailable'].includes(stateOf(subject, 'order')) || !takesSeveralPods(subject.manifest)) return [];
   return [
     {
       severity: 'error',

@@ -1,9 +1,11 @@
 /** Policies that are missing, that the API server rejects, that are outdated, or that two applications own. */
-import { type GuardFinding, ORDER_GUARD, PROTECTION, titleOf } from './finding';
+import { type GuardFinding, ORDER_GUARD, PROTECTION, stateOf, titleOf } from './finding';
 import { same } from '../../../manifest/compare';
 import { unique } from '../../../manifest/grouped';
+import { POLICIES_RELEASE } from '../../../manifest/guards/names';
 import { NAMESPACE_LABEL } from '../../../manifest/guards/objects';
 import {
+  bindsOrderGuard,
   type GuardBinding,
   guardBindingsIn,
   isInForce,
@@ -15,9 +17,11 @@ import { metadataOf } from '../../../manifest/metadata';
 import { kindAndName, type Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
 import type { Subject } from '../../../subject';
-import { type GuardState, markersOf } from '../../../subject/guards';
+import { type GuardState, hasBudgetPolicy, markersOf } from '../../../subject/guards';
 
 const SHARED = 'the construct GuardPolicies or the output of `cdk8s-stateful explain guards`';
+const UPDATE_POLICIES =
+  'write the policies again with this release, by `cdk8s synth` or `cdk8s-stateful explain guards`, and apply them';
 const MOVE_TO_SHARED = `install the policies once for the cluster, with ${SHARED}. In another app than theirs, add installedPolicies: true to guards`;
 
 export function policyFindings(subject: Subject, manifests: Manifests, units: readonly Manifests[]): GuardFinding[] {
@@ -37,14 +41,16 @@ export function policyFindings(subject: Subject, manifests: Manifests, units: re
     return [(guard === ORDER_GUARD && forAnotherSet(subject, manifests)) || notShown(title)];
   }
 
+  const of1_6 = outdated(
+    subject,
+    [...ofOrder, ...ofProtection].filter(({ defect }) => defect === undefined),
+  );
   return [
-    ...missing(ORDER_GUARD, guards.order, ofOrder),
-    ...missing(PROTECTION, guards.deletionProtection, ofProtection),
-    ...outdated(
-      subject,
-      [...ofOrder, ...ofProtection].filter(({ defect }) => defect === undefined),
-    ),
+    ...missing(ORDER_GUARD, stateOf(subject, 'order'), ofOrder),
+    ...missing(PROTECTION, stateOf(subject, 'deletionProtection'), ofProtection),
+    ...of1_6,
     ...collisions(subject, [...ofOrder, ...ofProtection], unique([manifests, ...units])),
+    ...(of1_6.length > 0 ? [] : withoutBudgetPolicy(subject, manifests)),
   ];
 }
 
@@ -98,7 +104,7 @@ const notShown = (title: string): GuardFinding => ({
   message: `${title} is not known to be enforced`,
   reason:
     'these files do not show whether the cluster has its policies, so the proof is without it. Edited policies do not count',
-  advice: `add its policies, with ${SHARED}. If they are applied apart from these files, write guardPolicies: true in the cluster profile`,
+  advice: `add its policies, with ${SHARED}. If they are applied apart from these files, write guardPolicies: ${POLICIES_RELEASE} in the cluster profile`,
 });
 
 function outdated(subject: Subject, bindings: readonly GuardBinding[]): GuardFinding[] {
@@ -119,9 +125,32 @@ function outdated(subject: Subject, bindings: readonly GuardBinding[]): GuardFin
       severity: holdsUpPods ? 'error' : 'warning',
       message: `the guards of StatefulSet ${subject.name} have policies of release 1.6.0`,
       reason: faults.join('; ') || 'later releases have corrected them',
-      advice:
-        'write the policies again with this release, by `cdk8s synth` or `cdk8s-stateful explain guards`, and apply them. No pod restarts',
+      advice: `${UPDATE_POLICIES}. No pod restarts`,
       where: (deletions ?? old[0]).policy.at('metadata', 'name'),
+    },
+  ];
+}
+
+/** The policies of 1.7.0, or a profile that names no release. */
+function withoutBudgetPolicy(subject: Subject, manifests: Manifests): GuardFinding[] {
+  const { manifest, guards, cluster, replicas, budgets, problem, name } = subject;
+  if (guards.order !== 'on' || replicas < 2 || budgets.length === 0 || hasBudgetPolicy(manifest, manifests, cluster))
+    return [];
+  const isShown = bindsOrderGuard(manifests.others, manifest);
+  if (problem.minReady && !isShown) return [];
+  const steps = [
+    UPDATE_POLICIES,
+    ...(isShown ? [] : [`write guardPolicies: ${POLICIES_RELEASE} in the cluster profile`]),
+    ...(problem.minReady ? ['update the library of the application, or remove minReadySeconds'] : []),
+  ];
+  return [
+    {
+      severity: 'warning',
+      message: `the order guard of StatefulSet ${name} ${isShown ? 'has' : 'may have'} the policies of release 1.7.0`,
+      reason: problem.minReady
+        ? 'they need minReadySeconds beside a drain, and with that field an update can resume up to 17 minutes late'
+        : 'they do not let a drain wait for an update, so both can stop a pod in the same moment',
+      advice: `${steps.join('. Then ')}. No pod restarts`,
     },
   ];
 }

@@ -1,5 +1,5 @@
 /** Markers and PVCs that leave data unprotected, or that keep a pod from returning. */
-import { type GuardFinding, PROTECTION, titleOf } from './finding';
+import { type GuardFinding, PROTECTION, stateOf, titleOf } from './finding';
 import { PROTECTED_CLAIMS, PROTECTION_LABEL, RELEASE_ANNOTATION } from '../../../manifest/guards/names';
 import { claimPatternsOf } from '../../../manifest/guards/objects';
 import { entriesIn, listsClaim, markersIn } from '../../../manifest/guards/recognize';
@@ -8,10 +8,14 @@ import { allObjects, type Manifests, type WrittenObject } from '../../../manifes
 import { perObject } from '../../../manifest/per-object';
 import { claimNames, isWorkload, podSpec } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
-import { markersOf, releasedClaimOf, releasedTemplateOf } from '../../../subject/guards';
+import { enforcedMarkers, markersOf, releasedClaimOf, releasedTemplateOf } from '../../../subject/guards';
 
 export function protectionFindings(subject: Subject, manifests: Manifests): GuardFinding[] {
   if (['off', 'unavailable'].includes(subject.guards.deletionProtection)) return [];
+  const enforced = enforcedMarkers(manifests, subject.namespace, subject.cluster);
+  const isEnforced = markersOf(subject.manifest, manifests).some((marker) => enforced.includes(marker));
+  if (stateOf(subject, 'deletionProtection') === 'off' && !isEnforced)
+    return refusedRetention(subject).map((finding) => ({ ...finding, severity: 'warning' }));
   return [...unlisted(subject, manifests), ...released(subject, manifests), ...refusedRetention(subject)];
 }
 
@@ -67,19 +71,31 @@ function released(subject: Subject, manifests: Manifests): GuardFinding[] {
   ];
 }
 
+const REFUSED_RETENTIONS = [
+  {
+    field: 'whenScaled',
+    severity: 'error',
+    reason: 'after a scale-down, a pod does not return while its old PVC waits for that deletion',
+  },
+  {
+    field: 'whenDeleted',
+    severity: 'warning',
+    reason: 'a foreground deletion of the StatefulSet, as by Argo CD, waits for that deletion',
+  },
+] as const;
+
 function refusedRetention(subject: Subject): GuardFinding[] {
   const { manifest, claims } = subject;
-  if (claims.length === 0 || manifest.object.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete')
-    return [];
-  return [
-    {
-      severity: 'error',
-      message: `${titleOf(PROTECTION, subject)} refuses the deletions that whenScaled: Delete asks for`,
-      reason: 'after a scale-down, a pod does not return while its old PVC waits for that deletion',
-      advice: 'write whenScaled: Retain',
-      where: manifest.at('spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'),
-    },
-  ];
+  const retention = manifest.object.spec.persistentVolumeClaimRetentionPolicy;
+  return REFUSED_RETENTIONS.filter(({ field }) => claims.length > 0 && retention?.[field] === 'Delete').map(
+    ({ field, severity, reason }) => ({
+      severity,
+      message: `${titleOf(PROTECTION, subject)} refuses the deletions that ${field}: Delete asks for`,
+      reason,
+      advice: `write ${field}: Retain`,
+      where: manifest.at('spec', 'persistentVolumeClaimRetentionPolicy', field),
+    }),
+  );
 }
 
 /** The markers that list no PVC of the manifests, each with the StatefulSet that it was most likely meant for. */

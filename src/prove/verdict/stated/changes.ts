@@ -1,7 +1,7 @@
 /** The edits of the manifests that can make a stated guarantee true. */
 import { admitted } from '../../../admission/admitted';
 import { NAMES_WHEN_READY } from '../../../cluster/problem';
-import { ORDER_GUARD_LABEL } from '../../../manifest/guards/names';
+import { ORDER_GUARD_LABEL, POLICIES_RELEASE } from '../../../manifest/guards/names';
 import { deepMerge, type JsonObject, objectOrEmpty } from '../../../manifest/json';
 import { type Manifests, mapLists, type WrittenManifests, type WrittenObject } from '../../../manifest/objects';
 import type { Stated } from '../../../manifest/stated';
@@ -104,7 +104,7 @@ const OFFERS: { readonly [name in ChangeName]: Offer } = {
       subject.guards.order !== 'on' && hasAdmissionPolicies(subject.kubernetes),
       'guards',
       subject.guards.order === 'no policies'
-        ? 'apply the policies of its order guard with these files, or write guardPolicies: true in the cluster profile'
+        ? `add GuardPolicies once for the cluster. If they are applied apart from these files, write guardPolicies: ${POLICIES_RELEASE} in the cluster profile`
         : `add guards: { order: true }${isOwnConstruct(subject) ? ', and GuardPolicies once for the cluster' : ' (for YAML, see explain guards)'}`,
       { object: subject.manifest, fields: { metadata: { labels: { [ORDER_GUARD_LABEL]: 'true' } } } },
     ),
@@ -255,11 +255,11 @@ export function withChanges({ subject, manifests }: Edited, changes: readonly Ma
     ...objects.filter((each) => !isPatched(each)),
     ...edited[list],
   ]) as Manifests;
-  const hasGuardPolicies = subject.cluster.hasGuardPolicies || changes.some(({ field }) => field === 'guards');
+  const policies = { hasGuardPolicies: true, holdsBudgets: true } as const;
   const set = edited.statefulSets[0] ?? subject.manifest;
   const cluster = changes.reduce((sum, change) => ({ ...sum, ...change.cluster }), {
     ...subject.cluster,
-    hasGuardPolicies,
+    ...(changes.some(({ field }) => field === 'guards') && policies),
   });
   return { subject: subjectOf(set, subject.kubernetes, all, cluster), manifests: all };
 }
