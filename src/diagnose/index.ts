@@ -49,6 +49,7 @@ import { withMissingRights } from './workloads/missing-rights';
 import { withMissingServices } from './workloads/missing-services';
 import { withOutdatedCrashes } from './workloads/outdated-crashes';
 import { withPausedPatroni } from './workloads/paused-patroni';
+import { abandonedClaims, withProtectedClaims } from './workloads/protected-deletion';
 import { withRefusedLogins } from './workloads/refused-logins';
 import { withRuleFindings } from './workloads/rule-findings';
 import { withUrgentUpdate } from './workloads/urgent-update';
@@ -216,6 +217,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withRefusedLogins,
   withMissingRights,
   withDeletedSet,
+  withProtectedClaims,
   withKills,
   withDataLoss,
   withUnmentioned,
@@ -244,7 +246,7 @@ function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes, otherOutputs: Ot
     for (const amend of AMENDMENTS) amended = amend(live, workload, amended, otherOutputs);
     return { workload, found: amended };
   });
-  return [...all, ...cronJobs];
+  return [...all, ...abandonedClaims(live), ...cronJobs];
 }
 
 /** By default, the version of the first node. */

@@ -33,6 +33,12 @@ export function listsAll(live: LiveObjects, kind: string): boolean {
 /** The absence of a StatefulSet is a finding, so another StatefulSet in the input is not enough. */
 export const listsSets = (live: LiveObjects): boolean => isListing(live) && listsAll(live, 'StatefulSet');
 
+/** The same for a namespace that may have no StatefulSet left, and so no revision. It has the other kinds of the command. */
+export const listsLastSet = (live: LiveObjects): boolean =>
+  ['StatefulSet', 'Pod'].every((kind) => !hasListFailed(live, kind)) &&
+  (isListing(live) ||
+    ['ServiceAccount', 'ConfigMap', 'Node'].every((kind) => live.ofKind(kind).length > 0 || hasListFailed(live, kind)));
+
 /** A user who gets the nodes, and no error about the policies, has got all policies. */
 export function listsPolicies(live: LiveObjects): boolean {
   if (lacksPolicies(live)) return false;

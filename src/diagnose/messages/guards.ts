@@ -6,7 +6,10 @@ export const protectedObject = (name: string, release: string): Findings & { rea
   name,
   state: 'STUCK',
   what: 'is not deleted, because it has deletion protection',
-  why: ['the data are untouched. If the deletion is a mistake, take back the change that asks for it'],
+  why: [
+    'the data are untouched. If the deletion is a mistake, take back the change that asks for it',
+    'kubectl delete -f and replace --force have deleted the other objects all the same. To keep the database, run kubectl apply with the same files',
+  ],
   steps: [
     { first: 'make sure that nobody needs the data', commands: [release], cost: 'the next attempt deletes the data' },
     { words: 'repeat the deletion, or let your tool retry it' },

@@ -7,6 +7,7 @@ import {
   CHECK_ANNOTATION,
   GUARDS_SINCE,
   ORDER_GUARD_LABEL,
+  POLICIES_RELEASE,
   PROTECTED_CLAIMS,
   PROTECTION_LABEL,
   RELEASE_ANNOTATION,
@@ -22,13 +23,19 @@ import {
   orderBindingsOf,
   protectionBindingsOf,
 } from '../../manifest/guards/recognize';
-import { labelsOf } from '../../manifest/metadata';
+import { labelsOf, withMetadata } from '../../manifest/metadata';
 import { kindAndName, type WrittenObject } from '../../manifest/objects';
 import { claimNames, podSpec } from '../../manifest/workloads';
 import { misspeltOrderGuard, misspeltProtection } from '../../prove/rules/guards/spelling';
 import type { GuardFinding } from '../../prove/rules/guards/finding';
 import { databaseOf } from '../../subject/database';
-import { hasAdmissionPolicies, releasedTemplateOf } from '../../subject/guards';
+import {
+  type GuardStates,
+  hasAdmissionPolicies,
+  hasBudgetPolicy,
+  isByDefault,
+  releasedTemplateOf,
+} from '../../subject/guards';
 import { namesText } from '../causes/advice';
 import { eventsAbout } from '../live/events';
 import { listsAll, listsPolicies } from '../live/listing';
@@ -56,6 +63,7 @@ function withoutPolicies({ live }: Promiser, bindings: readonly GuardBinding[]):
 export function orderGuardCheck(set: Promiser): Check | undefined {
   const { live, workload, subject, manifests } = set;
   const { order } = subject.guards;
+  if (isIdle(set, 'order')) return undefined;
   if (order === 'off') return misspeltOrderGuard(subject).map(ofFinding)[0] ?? withoutLabel(set);
   if (order === 'unavailable') return UNAVAILABLE;
   if (order === 'no policies') return withoutPolicies(set, orderBindingsOf(manifests.others, subject.manifest));
@@ -67,8 +75,11 @@ export function orderGuardCheck(set: Promiser): Check | undefined {
     return broken('the API server has stopped watching StatefulSets (kubernetes#130887)', [
       { words: 'restart the API server' },
     ]);
-  const found = 'its three admission policies apply to this StatefulSet';
-  if (!wasAppliedAgain(set)) return holds(found);
+  const isPresent = hasBudgetPolicy(subject.manifest, manifests, subject.cluster);
+  const found = `its admission policies apply to this StatefulSet${isPresent ? '' : `. Update them to ${POLICIES_RELEASE}, so that a drain waits for an update`}`;
+  // With minReadySeconds, the earlier policies let the drain go first.
+  if (!wasAppliedAgain(set))
+    return { ...holds(found), ...(!isPresent && !subject.problem.minReady && { steps: [INSTALL] }) };
   const check = ['annotate', 'statefulset', subject.name, `${CHECK_ANNOTATION}=order-guard`, '--dry-run=server'];
   return {
     ...holds(`${found}. But its PVCs are older, and no object shows whether earlier policies were deleted`),
@@ -94,8 +105,27 @@ function wasAppliedAgain(set: Promiser): boolean {
 }
 
 /** The program of a database asks for a guard also after somebody has removed its label or its marker. */
-const isInProgram = ({ subject }: Promiser, guard: string): boolean =>
-  databaseOf(subject)?.properties?.get(`guards.${guard}`) === 'true';
+const isInProgram = ({ subject }: Promiser, guard: keyof GuardStates): boolean =>
+  isByDefault(subject.manifest, guard) || databaseOf(subject)?.properties?.get(`guards.${guard}`) === 'true';
+
+/** A guard that nobody has asked for promises nothing in a cluster that shows none of its policies. */
+const isIdle = ({ subject, manifests }: Promiser, guard: keyof GuardStates): boolean =>
+  isByDefault(subject.manifest, guard) &&
+  (guard === 'order'
+    ? orderBindingsOf(manifests.others, asGuarded(subject.manifest))
+    : protectionBindingsOf(manifests.others, markerFor(subject.manifest))
+  ).length === 0;
+
+const asGuarded = (set: WrittenObject): WrittenObject => ({
+  ...set,
+  raw: withMetadata(set.raw, { labels: { ...labelsOf(set.raw), [ORDER_GUARD_LABEL]: 'true' } }),
+});
+
+const markerFor = (set: WrittenObject): WrittenObject => ({
+  ...set,
+  name: markerNameOf(set.name),
+  raw: { metadata: { labels: { [PROTECTION_LABEL]: set.name } } },
+});
 
 function withoutLabel(set: Promiser): Check | undefined {
   if (!isInProgram(set, 'order')) return undefined;
@@ -115,7 +145,7 @@ function withoutLabel(set: Promiser): Check | undefined {
 export function protectionCheck(set: Promiser): Check | undefined {
   const { live, subject, manifests } = set;
   const patterns = claimPatternsOf(subject.manifest.raw);
-  if (patterns.length === 0) return undefined;
+  if (patterns.length === 0 || isIdle(set, 'deletionProtection')) return undefined;
   const markers = live
     .ofKind('ServiceAccount', subject.namespace)
     .filter(isMarker)

@@ -29,6 +29,7 @@ import { listsAll } from '../live/listing';
 import { hasPatroni, isPatroniPrimary, isPausedByHand, synchronousStandbys } from '../live/patroni';
 import { isReady, revisionOfPod } from '../live/pod';
 import { setStatus } from '../live/status';
+import { isHeldBack } from '../workloads/held-budget';
 import { blockingBudget, budgetSteps, budgetText } from '../workloads/budget';
 import { resumePatroni } from '../workloads/paused-patroni';
 import { restoreAccess, staleLock } from '../workloads/stale-lock';
@@ -168,6 +169,8 @@ export function upgradeCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor
   const { live, workload, subject } = set;
   const budget = blockingBudget(live, workload);
   const isWhole = runningOf(set).servers.length >= subject.replicas;
+  if (budget !== undefined && isHeldBack(live, workload, budget))
+    return unknown(`the order guard holds the PodDisruptionBudget ${budget.name} until the update has had its turn`);
   if (budget !== undefined)
     return broken(budgetText(budget), isWhole ? budgetSteps(workload, budget) : repairPods(set));
   const answer = answerOf(stated, asItRuns(set), set);

@@ -1,5 +1,6 @@
 /** Pods that a PodDisruptionBudget keeps on a cordoned node: `kubectl drain` retries forever. */
 import { budgetsOf, budgetSteps, isBlocking } from './budget';
+import { behindUpdate, isHeldBack } from './held-budget';
 import { typed } from '../../manifest/api/typed';
 import { unique } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/json';
@@ -25,13 +26,17 @@ const keptPods = (live: LiveObjects, { pods, namespace }: Workload): KeptPod[] =
     .filter(({ budgets }) => budgets.length > 1 || budgets.some(isBlocking));
 
 export function withHeldDrain(live: LiveObjects, workload: Workload, found: Findings): Findings {
-  // A drain leaves the pods of a DaemonSet, and waits as it should while an evicted pod starts.
-  if (workload.kind === 'DaemonSet' || found.state === 'MOVES') return found;
+  // A drain leaves the pods of a DaemonSet.
+  if (workload.kind === 'DaemonSet') return found;
   const kept = keptPods(live, workload);
   if (kept.length === 0) return found;
   const [{ budgets }] = kept;
   const names = budgets.map(({ name }) => name).join(', ');
   const keeps = `keeps ${unique(kept.map(({ pod }) => nodeNameOf(pod))).join(', ')} from being drained`;
+  if (budgets.length === 1 && isHeldBack(live, workload, budgets[0]))
+    return behindUpdate(live, workload, found, { keeps, budget: names, pod: objectName(kept[0].pod) });
+  // A drain waits as it should while an evicted pod starts.
+  if (found.state === 'MOVES') return found;
   if (found.state !== 'SETTLED')
     return { ...found, why: [...(found.why ?? []), `it also ${keeps}, by the PodDisruptionBudget ${names}`] };
 

@@ -1,13 +1,17 @@
 /** A rollout or a scale-down that waits for the order guard. The model of `diagnose` has no admission policies. */
+import { kubectl } from '../../advice/kubectl';
 import { ORDER_GUARD_LABEL } from '../../manifest/guards/names';
+import { bindsOrderGuard } from '../../manifest/guards/recognize';
 import type { JsonObject } from '../../manifest/json';
 import { labelsOf, objectName } from '../../manifest/metadata';
 import { setSpec } from '../../manifest/workloads';
+import { isByDefault } from '../../subject/guards';
 import { causeOf, contextOf } from '../causes';
 import { podDeletion } from '../causes/advice';
 import { quoted } from '../causes/cause';
 import { RECENT } from '../live/clock';
 import { eventsAbout, type LiveEvent } from '../live/events';
+import { listsPolicies } from '../live/listing';
 import { isTerminating, ordinalIn } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { hasEnded, isReady, revisionOfPod } from '../live/pod';
@@ -44,7 +48,8 @@ export function withOrderGuard(live: LiveObjects, workload: Workload, found: Fin
   if (kind !== 'StatefulSet' || set === undefined || pods.length < (setStatus(set).replicas ?? 0)) return found;
   const refusal = eventsAbout(live, workload, set).find(isOfOrderGuard);
   const hasLabel = labelsOf(set)[ORDER_GUARD_LABEL] === 'true';
-  if (!hasLabel && !isAboutStaleCopy(refusal)) return found;
+  if (!isAboutStaleCopy(refusal) && !(hasLabel && (refusal !== undefined || mayBeEnforced(live, workload))))
+    return found;
   const fromTop = [...pods].sort((a, b) => slotOf(set, b) - slotOf(set, a));
   // The controller itself waits for an unready pod above the next outdated one.
   const next = fromTop.find((pod) => isCondemned(set, pod) || isOutdated(set, pod) || !serves(pod));
@@ -56,6 +61,13 @@ export function withOrderGuard(live: LiveObjects, workload: Workload, found: Fin
   if (findings === undefined) return found;
   const evidence = [...(refusal ? [quoted(refusal)] : []), ...(findings.evidence ?? [])];
   return { ...findings, evidence, proof: { states: 0, everyOrder: false } };
+}
+
+/** Each database has the label, also in a cluster without the policies. */
+function mayBeEnforced(live: LiveObjects, { name, namespace }: Workload): boolean {
+  const set = live.ofKind('StatefulSet', namespace).find((each) => each.name === name);
+  if (set === undefined) return false;
+  return bindsOrderGuard(live.manifests.others, set) || (!listsPolicies(live) && !isByDefault(set, 'order'));
 }
 
 export const isAboutStaleCopy = (refusal: LiveEvent | undefined): boolean =>
@@ -96,10 +108,18 @@ function amongReadyPods({ live, workload, set, name, refusal }: Held, slot: numb
   const { replicas = 1, minReadySeconds = 0 } = setSpec(set);
   const { pods } = workload;
   const what = `waits for the order guard, which keeps ${name}`;
-  const hasAllWanted = pods.filter((pod) => !isCondemned(set, pod)).length === replicas;
-  if (replicas > 0 && hasAllWanted && slot >= pods.length) {
-    const why = [`a pod below ${name} has gone out of turn, and the guard cannot tell that from a missing replica`];
-    return { state: 'STUCK', what, why, steps: [podDeletion(workload, name, REMOVED_ANYWAY)] };
+  const hasAllWanted = pods.filter((pod) => !isCondemned(set, pod) && slotOf(set, pod) >= 0).length === replicas;
+  if (replicas > 0 && hasAllWanted && slot >= replicas && slot + 1 !== pods.length) {
+    const why = [
+      `the guard counts the pods below ${name}, and that count is wrong: a pod has gone out of turn, or the first ordinal has changed`,
+    ];
+    const surplus = pods.filter((pod) => isCondemned(set, pod)).sort((a, b) => slotOf(set, b) - slotOf(set, a));
+    // Once a pod is gone, the count can let the controller delete the next pod.
+    const steps = surplus.map((pod) => ({
+      commands: [kubectl(workload, ['delete', 'pod', objectName(pod), '--ignore-not-found'])],
+      cost: REMOVED_ANYWAY,
+    }));
+    return { state: 'STUCK', what, why, steps };
   }
   if (refusal === undefined || !hasAllWanted) return undefined;
   const steps = [podDeletion(workload, name, `the controller wants to delete ${name}, and all other pods are ready`)];
@@ -111,6 +131,11 @@ function amongReadyPods({ live, workload, set, name, refusal }: Held, slot: numb
     return { state: 'STUCK', what, why, steps };
   }
   if (live.now - Math.max(refusal.last, ...pods.map(readinessChangedAt)) < RECENT + minReadySeconds) return undefined;
-  const why = ['all pods are ready, and after many refusals the controller can take 17 minutes to try again'];
+  const why = [
+    'all pods are ready, and after many refusals the controller can take 17 minutes to try again',
+    ...(minReadySeconds > 0
+      ? ['that happens with minReadySeconds. Without that field, an update goes on at once']
+      : []),
+  ];
   return { state: 'UNDECIDED', what, why, steps };
 }
