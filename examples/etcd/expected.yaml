@@ -26,9 +26,11 @@ metadata:
     cdk8s-stateful/engine: etcd
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
+    cdk8s-stateful/default-guards: order deletionProtection
   labels:
     app.kubernetes.io/instance: locks
     app.kubernetes.io/name: etcd
+    cdk8s-stateful/order-guard: "true"
   name: locks
 spec:
   podManagementPolicy: Parallel
@@ -161,6 +163,21 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: locks
       app.kubernetes.io/name: etcd
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/sync-wave: "-1"
+    cdk8s-stateful/protected-pvcs: data-locks-*
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    cdk8s-stateful/deletion-protection: locks
+  name: locks-deletion-protection
+automountServiceAccountToken: false
 ---
 apiVersion: v1
 kind: Service

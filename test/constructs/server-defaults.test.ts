@@ -91,11 +91,10 @@ describe('zones', () => {
   });
 });
 
-test('with the order guard, an update waits longer than a drain between its attempts, and no pod changes', () => {
+test('the order guard changes no field of the spec', () => {
   const guarded = specOf({ guards: { order: true, installedPolicies: true } });
-  expect(guarded.minReadySeconds).toBe(10);
-  expect(guarded.template).toEqual(specOf({}).template);
-  expect(specOf({ guards: { deletionProtection: true, installedPolicies: true } }).minReadySeconds).toBeUndefined();
+  expect(guarded.minReadySeconds).toBeUndefined();
+  expect(guarded).toEqual(specOf({ guards: { order: false } }));
 });
 
 test.each<[object, string[]]>([

@@ -155,7 +155,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
     names: ['guards'],
     answers: ['live', '-', 'live'],
     reason:
-      'Only admission policies and a label of the StatefulSet change. Deletion protection stays until you release it.',
+      'Only the marker and the metadata of the StatefulSet change. Deletion protection stays until you release it.',
   },
   {
     names: ['defaults'],

@@ -28,7 +28,7 @@ function appWith(isPlatformFirst: boolean): { app: App; shop: Chart; platform: C
 describe('GuardPolicies', () => {
   test('has the objects that `explain guards` prints, without a namespace', () => {
     const printed = parseAllDocuments(guardsText()).flatMap((document) => document.toJS() ?? []);
-    expect(printed).toHaveLength(8);
+    expect(printed).toHaveLength(10);
     expect(Testing.synth(appWith(true).platform)).toEqual(printed);
   });
 
@@ -37,7 +37,7 @@ describe('GuardPolicies', () => {
     (isFirst) => {
       const { app, shop } = appWith(isFirst);
       expect(Testing.synth(shop)).toEqual(expect.arrayContaining(INSTALLED));
-      expect(app.synthYaml().match(/^kind: /gm)).toHaveLength(INSTALLED.length + 8);
+      expect(app.synthYaml().match(/^kind: /gm)).toHaveLength(INSTALLED.length + 10);
     },
   );
 
@@ -73,8 +73,8 @@ function chartOf(form: string): Chart {
 }
 
 /** Without the other changes that a release can bring to `orders`. */
-const rowsOf = (old: any[], next: any[]): string[] =>
-  affectedBy(planOf(textOf(old), textOf(next))).flatMap(({ name, consequences }) =>
+const rowsOf = (old: any[], next: any[], options: object = {}): string[] =>
+  affectedBy(planOf(textOf(old), textOf(next), options)).flatMap(({ name, consequences }) =>
     consequences
       .filter(({ rule }) => !name.startsWith('orders') || rule === 'guards')
       .map(({ headline, rule }) => `${headline} ${name}/${rule}`),
@@ -97,7 +97,9 @@ describe.each(GUARD_RELEASES)('release %s', (release) => {
       });
     expect(lasting(released)).toHaveLength(5);
     expect(lasting(present)).toEqual(lasting(released));
-    expect(rowsOf(released, present)).toEqual([]);
+    expect(rowsOf(released, present, profile('guardPolicies: 2.0.0'))).toEqual([]);
+    // The database of 1.7.0 has minReadySeconds, which only the present policies replace.
+    expect(rowsOf(released, present)).toEqual(release === '1.7.0' ? ['BREAKS orders/guards'] : []);
   });
 
   test.each<[string, any[]]>([

@@ -1,5 +1,6 @@
-import { ApiObject, Duration } from 'cdk8s';
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { guardDatabase } from './default-guards';
 import { growByThemselves, growDataClaims } from './growing-claims';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
@@ -32,12 +33,6 @@ const OVER_ZONES: TopologySpreadConstraint[] = [
   { topology: kplus.Topology.ZONE, whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY },
 ];
 
-/**
- * A drain and a guarded update both wait until the last pod is back. The budget counts ready pods, and the guard
- * available pods. So a drain that tries again within this time goes first, as kubectl does after five seconds.
- */
-const DRAIN_GOES_FIRST = Duration.seconds(10);
-
 /** The StatefulSet of a database, still without containers. Its annotations tell `prove` and `plan` what it runs. */
 export function createServerWorkload(scope: Construct, name: string, props: StatefulDatabaseProps): StatefulWorkload {
   const { engine } = props;
@@ -58,7 +53,6 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
     disruptionBudget: props.disruptionBudget,
     antiAffinity: props.antiAffinity ?? engine.antiAffinity,
     topologySpreadConstraints: props.topologySpreadConstraints ?? (prefersZones ? OVER_ZONES : undefined),
-    minReady: props.guards?.order ? DRAIN_GOES_FIRST : undefined,
     priorityClassName: props.priorityClassName,
     imagePullSecretNames: props.imagePullSecretNames,
     serviceAccount: props.serviceAccount,
@@ -76,6 +70,7 @@ export function createServerWorkload(scope: Construct, name: string, props: Stat
   if (props.mayStartEmpty && props.backups === undefined)
     workload.metadata.addAnnotation(DISPOSABLE_ANNOTATION, 'true');
   if (engine.needsMajority) workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
+  guardDatabase(workload, props);
   return workload;
 }
 

@@ -329,7 +329,7 @@ export interface StatefulDatabaseProps {
   /**
    * Lets the API server enforce the order of updates and scale-downs, and refuse to delete the PVCs.
    *
-   * @default - no guards
+   * @default - both guards, unless the database may start empty. They need `GuardPolicies` in the cluster
    */
   readonly guards?: Guards;
 

@@ -38,7 +38,8 @@ export function isRecorded(scope: Construct, props: StatefulDatabaseProps, hasBa
   );
 }
 
-function isDisposable(props: StatefulDatabaseProps, hasBackups: boolean): boolean {
+/** The default of `mayStartEmpty`. */
+export function isDisposable(props: StatefulDatabaseProps, hasBackups: boolean): boolean {
   const { claim, engine, persistentVolumeClaimRetentionPolicy } = props;
   if (claim?._isEphemeral) return true;
   if (hasBackups) return false;

@@ -5,11 +5,12 @@ import { sharePolicies } from './guards';
 import { sharedObjects } from '../../manifest/guards/objects';
 
 /**
- * The four ValidatingAdmissionPolicies that enforce the `guards` of all StatefulSets in a cluster, with their bindings.
- * They need Kubernetes 1.30, and affect only the StatefulSets that ask for a guard.
+ * The five ValidatingAdmissionPolicies that enforce the `guards` of all StatefulSets in a cluster, with their bindings.
+ * They need Kubernetes 1.30, and affect each `StatefulDatabase`, and each other StatefulSet that asks for a guard.
  *
  * Add it once for each cluster, to the chart of the platform. It serves the databases and workloads of the same app,
- * whether they are created before or after it. In another app, write `installedPolicies`.
+ * whether they are created before or after it. A program in another app that asks for a guard writes
+ * `installedPolicies`.
  *
  * Leave these objects in the cluster when you delete an application. Up to Kubernetes 1.37, the order guard is off after
  * a deletion of all its bindings, until the API server restarts.

@@ -4,14 +4,26 @@ import { Construct, IConstruct } from 'constructs';
 import { requireSince } from './checks/dropped-fields';
 import { Guards } from './options/guards';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
-import { GUARDS_SINCE, ORDER_GUARD_LABEL } from '../../manifest/guards/names';
+import {
+  DEFAULT_GUARDS,
+  GUARDS_SINCE,
+  ORDER_GUARD_LABEL,
+  PROTECTED_CLAIMS,
+  UNLIST_ANNOTATION,
+} from '../../manifest/guards/names';
 import { claimPatternsOf, markerWaveOf, protectionMarker } from '../../manifest/guards/objects';
 import { meant } from '../../manifest/nearest';
 import * as kplus from '../kplus';
-import { renderedWithoutEdits } from '../render/phases';
+import { editRendered, renderedWithoutEdits } from '../render/phases';
 import { refuse, warn } from '../validation/refuse';
 
 const MARKER = 'DeletionProtection';
+
+export type Guard = 'order' | 'deletionProtection';
+
+/** For each StatefulSet: the guards that it has without asking, and its marker. */
+const defaultGuards = new WeakMap<ApiObject, Set<Guard>>();
+const markers = new WeakMap<ApiObject, ApiObject>();
 
 /** The apps that have GuardPolicies. */
 const sharing = new WeakSet<IConstruct>();
@@ -39,12 +51,45 @@ export function guardAnySet(set: ApiObject, guards: Guards): void {
 
 function guard(scope: Construct, set: ApiObject, { order, deletionProtection, installedPolicies }: Guards): void {
   if (order) set.metadata.addLabel(ORDER_GUARD_LABEL, 'true');
-  if (deletionProtection && scope.node.tryFindChild(MARKER) === undefined) addMarker(scope, set);
+  if (order) defaultGuards.get(set)?.delete('order');
+  if (deletionProtection && !markers.has(set)) addMarker(scope, set);
+  if (deletionProtection) defaultGuards.get(set)?.delete('deletionProtection');
   if (installedPolicies || (!order && !deletionProtection)) return;
   const message =
     `the StatefulSet ${set.name} has guards, and the app has no GuardPolicies, so no guard would be in force.` +
     " Add new GuardPolicies(platformChart, 'guards'), or write installedPolicies: true";
   scope.node.addValidation({ validate: () => (sharing.has(set.node.root) ? [] : [message]) });
+}
+
+/** Nothing is refused for these guards: they wait for a cluster with the policies. */
+export function addDefaultGuards(workload: kplus.Workload, guards: readonly Guard[]): void {
+  const set = ApiObject.of(workload);
+  const unasked = new Set(guards);
+  defaultGuards.set(set, unasked);
+  if (unasked.has('deletionProtection')) addMarker(workload, set);
+  editRendered(set, 'complete', ({ metadata, spec }) => {
+    const { type, rollingUpdate } = spec.updateStrategy ?? {};
+    const takesSeveralPods = type === 'Recreate' || (rollingUpdate?.maxUnavailable ?? 1) !== 1;
+    const written = [...unasked].filter((each) => each !== 'order' || !takesSeveralPods);
+    if (written.includes('order')) metadata.labels = { ...metadata.labels, [ORDER_GUARD_LABEL]: 'true' };
+    if (written.length > 0) metadata.annotations = { ...metadata.annotations, [DEFAULT_GUARDS]: written.join(' ') };
+  });
+}
+
+/** For data that turn out to be disposable. A protection that the program has asked for stays. */
+export function dropDefaultProtection(set: ApiObject): void {
+  if (!defaultGuards.get(set)?.delete('deletionProtection')) return;
+  markers.get(set)!.node.scope!.node.tryRemoveChild(MARKER);
+  markers.delete(set);
+}
+
+/** For a PVC that the pods mount only for a time. If the marker lists it, a later update may take it from the list. */
+export function allowUnlisting(set: ApiObject, claim: string): void {
+  const marker = markers.get(set);
+  if (marker === undefined) return;
+  editRendered(marker, 'complete', ({ metadata: { annotations } }) => {
+    if (annotations[PROTECTED_CLAIMS].split(' ').includes(claim)) annotations[UNLIST_ANNOTATION] = claim;
+  });
 }
 
 const OPTIONS: readonly (keyof Guards)[] = ['order', 'deletionProtection', 'installedPolicies'];
@@ -82,10 +127,8 @@ function addMarker(scope: Construct, set: ApiObject): void {
   }
   const wave = Lazy.any({ produce: () => markerWaveOf(renderedWithoutEdits(set)) });
   const marker = protectionMarker(set.name, Lazy.any({ produce }), wave);
-  new ApiObject(scope, MARKER, {
-    ...marker,
-    metadata: { ...marker.metadata, namespace: set.metadata.namespace },
-  });
+  const metadata = { ...marker.metadata, namespace: set.metadata.namespace };
+  markers.set(set, new ApiObject(scope, MARKER, { ...marker, metadata }));
 }
 
 function requireOneAtATime(workload: kplus.Workload, { updateStrategy }: StatefulWorkloadProps): void {
