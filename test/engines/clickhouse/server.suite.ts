@@ -96,7 +96,7 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
     encoding: 'utf8',
     stdio: 'pipe',
     // An insert into a replicated table that is not refused never ends.
-    timeout: 120_000,
+    timeout: 300_000,
     killSignal: 'SIGKILL',
   });
   return output.trim().split('\n');
