@@ -48,7 +48,8 @@ end_report() { held_since=; if [ -e "$unconfirmed" ]; then rm -f "$unconfirmed";
 tend_fence() {
   may_open=no
   if [ -z "$is_closed" ]; then agreed_since=; elif is_confirmed || [ -e "$consent" ]; then may_open=yes; fi
-  set -- $(query_writes)
+  writes=$(query_writes)
+  set -- $writes
   if [ "$#" != 4 ]; then agreed_since=; return; fi
   role=$1 required=$(($2 % fence_height)) max_lag=$3 followers=$4 is_closed=
   if [ "$2" -ge "$fence_height" ]; then is_closed=yes; fi

@@ -25,7 +25,8 @@ first_epoch() { cat "$DATA/first-epoch" 2> /dev/null || echo 0; }
 closed=$DATA/closed
 memory=/dev/shm
 # See fence.sh: an administrator confirms the primary, and it has waited too long for the Sentinels.
-consent=$memory/confirmed unconfirmed=$memory/unconfirmed
+consent=$memory/confirmed
+unconfirmed=$memory/unconfirmed
 
 # sentinel COMMAND ARGUMENT... asks the Sentinel of this pod about the primary.
 sentinel() { verb=$1; shift; send_command 127.0.0.1 26379 sentinel "$verb" "$primary_name" "$@"; }
