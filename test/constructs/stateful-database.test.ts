@@ -150,6 +150,7 @@ test('patches, additional containers and accepted findings reach the StatefulSet
   expect(withoutProperties(set.metadata.annotations)).toEqual({
     'cdk8s-stateful/engine': 'zookeeper',
     'cdk8s-stateful/construct': 'test/db',
+    'cdk8s-stateful/default-guards': 'order deletionProtection',
     'cdk8s-stateful/defaults': '1.7',
     'cdk8s-stateful/start': expect.any(String),
     'cdk8s-stateful/readiness': 'self',
@@ -165,7 +166,7 @@ test('a database with 0 replicas still has its StatefulSet', () => {
 test('names of additional objects are within the limits of the API server, or the database is refused', () => {
   const name = 'x'.repeat(52);
   const lengths = database({ ...postgresql, metrics: true, name }).map((object) => object.metadata.name.length);
-  expect(Math.max(...lengths.slice(0, -1))).toBeLessThanOrEqual(name.length + '-disruption-budget'.length);
+  expect(Math.max(...lengths.slice(0, -1))).toBeLessThanOrEqual(name.length + '-deletion-protection'.length);
   expect(() => database({ ...complete, name })).toThrow(
     `test/db/Workload/backup: the backup would be called '${name}-backup', which has 59 characters: the API server accepts at most 52, because the name of the Job is also a label of its pods. ` +
       'Give the database a name that is 7 characters shorter.',

@@ -98,9 +98,9 @@ describe('with the guards that a database has by default', () => {
     expect(verdicts([...objectsOf(READY).filter((each) => each !== MARKER), ...POLICIES])).toEqual(['holds', 'broken']);
   });
 
-  test('the policies of 1.7.0 hold, and get the command that updates them', () => {
+  test('the policies of 1.7.0 hold, and are named as outdated', () => {
     const [order] = diagnosisOf([...objectsOf(READY), ...releasedGuards('1.7.0', 'shared')]).sets[0].promises!;
-    expect(order).toMatchObject({ verdict: 'holds', steps: [{ command: expect.stringContaining('explain guards') }] });
+    expect(order).toMatchObject({ verdict: 'holds', why: expect.stringContaining('Update them to 2.0.0') });
   });
 
   test('a drain behind a budget that is held back ends by the deletion of the pod on its node', () => {
@@ -120,6 +120,7 @@ describe('with the guards that a database has by default', () => {
     const left = [...[0, 1, 2].map(claim), node(0), ...LISTED];
     expect(diagnosisOf([...left, ...POLICIES]).sets).toMatchObject([{ name: 'db', state: 'HELD' }]);
     expect(diagnosisOf([...left, ...POLICIES.slice(0, 2)]).sets).toEqual([]);
+    expect(diagnosisOf(left).sets).toEqual([]);
   });
 
   test('a foreground deletion that waits for protected PVCs is stuck at once', () => {

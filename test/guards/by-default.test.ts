@@ -179,6 +179,12 @@ describe('plan', () => {
     expect(failures(WAITING, NEXT, profile('guardPolicies: 2.0.0'))).toEqual([]);
   });
 
+  test('a database that becomes a cache leaves its marker behind, and fails for its data', () => {
+    const valkey = (configuration: Record<string, string>): any[] =>
+      database('shop', { replicas: 1, engine: Engine.valkey({ version: '9.1', configuration }) });
+    expect(failures(valkey({}), valkey({ 'maxmemory-policy': 'allkeys-lru' }))).not.toEqual([]);
+  });
+
   test('a search engine can drop the PVC that it was restored from', () => {
     const claim = PersistentVolumeClaim.fromClaimName(Testing.chart(), 'dumps', 'dumps');
     const props = { engine: Engine.opensearch({ version: '3.3.2' }), tlsSecretName: 'certificate' };

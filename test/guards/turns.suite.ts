@@ -7,12 +7,13 @@ import { releasedGuards } from './releases';
 import { addNode, Stage, startBench } from './stage';
 import { programsOf } from '../../conformance/refuter/programs';
 import { RECENT } from '../../src/diagnose/live/clock';
+import type { Gates } from '../../src/kubernetes/gates';
 import { Bench, isReady } from '../cluster-bench/bench';
 import { ORDER_GUARD_WAITS, pattern } from '../messages';
 import { pause } from '../nodes/processes';
 
 /** From 1.37 on, the controller waits by itself, unless this gate is off. */
-const DISTRIBUTIONS = [
+const DISTRIBUTIONS: { title: string; version?: string; gates: Gates }[] = [
   { title: '1.30', version: '1.30.3', gates: {} },
   { title: '1.34', version: undefined, gates: {} },
   { title: '1.38', version: '1.38', gates: {} },

@@ -43,7 +43,8 @@ describe('operations together', () => {
   });
 
   test.each<[Variant, boolean]>([
-    [{ ...PARALLEL, guard: true }, true],
+    [{ ...PARALLEL, guard: true }, false],
+    [{ ...PARALLEL, guard: true, ...rolling({ partition: 1 }) }, true],
     [{ ...PARALLEL, guard: true, minReadySeconds: 5 }, true],
     [{ ...PARALLEL, guard: true, minReadySeconds: 10 }, false],
     [{ ...PARALLEL, guard: true, replicas: 4 }, false],

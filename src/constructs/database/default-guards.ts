@@ -26,7 +26,8 @@ export function guardDatabase(workload: StatefulWorkload, props: StatefulDatabas
 
   const backups = props.backups?._inClaim?.claim.name;
   // The servers of a search engine mount the PVC that they restore from.
-  const source = props.initialData?._spec.claim?.name;
+  const spec = props.initialData?._spec;
+  const source = spec && 'claim' in spec ? spec.claim?.name : undefined;
   if (source !== undefined && source !== backups) allowUnlisting(set, source);
   if (backups !== undefined)
     whenFound(set, { kind: 'PersistentVolumeClaim', name: backups, namespace }, keepFromPruning);

@@ -77,9 +77,7 @@ export function orderGuardCheck(set: Promiser): Check | undefined {
     ]);
   const isPresent = hasBudgetPolicy(subject.manifest, manifests, subject.cluster);
   const found = `its admission policies apply to this StatefulSet${isPresent ? '' : `. Update them to ${POLICIES_RELEASE}, so that a drain waits for an update`}`;
-  // With minReadySeconds, the earlier policies let the drain go first.
-  if (!wasAppliedAgain(set))
-    return { ...holds(found), ...(!isPresent && !subject.problem.minReady && { steps: [INSTALL] }) };
+  if (!wasAppliedAgain(set)) return holds(found);
   const check = ['annotate', 'statefulset', subject.name, `${CHECK_ANNOTATION}=order-guard`, '--dry-run=server'];
   return {
     ...holds(`${found}. But its PVCs are older, and no object shows whether earlier policies were deleted`),

@@ -170,7 +170,7 @@ export function upgradeCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor
   const budget = blockingBudget(live, workload);
   const isWhole = runningOf(set).servers.length >= subject.replicas;
   if (budget !== undefined && isHeldBack(live, workload, budget))
-    return unknown(`the order guard holds the PodDisruptionBudget ${budget.name} until the update has had its turn`);
+    return unknown(`the order guard may hold the PodDisruptionBudget ${budget.name} until the update has had its turn`);
   if (budget !== undefined)
     return broken(budgetText(budget), isWhole ? budgetSteps(workload, budget) : repairPods(set));
   const answer = answerOf(stated, asItRuns(set), set);

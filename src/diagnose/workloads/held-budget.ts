@@ -44,7 +44,7 @@ export function behindUpdate(
 ): Findings {
   const isFine = !TROUBLED.includes(found.state);
   if (isFine && live.now - Math.max(...workload.pods.map(readinessChangedAt)) < RECENT) return found;
-  const why = `the order guard holds the PodDisruptionBudget ${budget} until an update has had its turn`;
+  const why = `the order guard ${listsPolicies(live) ? 'holds' : 'may hold'} the PodDisruptionBudget ${budget} until an update has had its turn`;
   const deletion = podDeletion(workload, pod, 'all pods are ready, so the budget itself would allow this');
   if (isFine) return { state: 'STUCK', what: keeps, why: [why, 'no update is going on'], steps: [deletion] };
   // The deletion of any pod ends the wait, and a second deletion would stop a second pod.

@@ -15,11 +15,11 @@ import type { LiveObjects } from '../live/objects';
 import { type Workload, workloadOf } from '../live/workload';
 import type { Findings } from '../report';
 
-/** The markers that the API server enforces, as far as the input shows. */
-const markersOf = (live: LiveObjects): WrittenObject[] =>
-  [...markersIn(live.manifests.others).values()]
-    .flat()
-    .filter((marker) => !listsPolicies(live) || bindsProtection(live.manifests.others, marker));
+const markersOf = (live: LiveObjects): WrittenObject[] => [...markersIn(live.manifests.others).values()].flat();
+
+/** Each database has a marker, also in a cluster without the policies. */
+const isEnforced = (live: LiveObjects, marker: WrittenObject): boolean =>
+  bindsProtection(live.manifests.others, marker);
 
 const keptClaims = (live: LiveObjects, marker: WrittenObject): WrittenObject[] =>
   live
@@ -35,14 +35,17 @@ export function withProtectedClaims(live: LiveObjects, workload: Workload, found
   if (kind !== 'StatefulSet' || !waits) return found;
   const isOwned = ({ raw }: WrittenObject): boolean =>
     ownersOf(raw).some((owner) => owner.kind === kind && owner.name === name);
-  const markers = markersOf(live).filter((marker) => marker.namespace === namespace);
+  const markers = markersOf(live).filter(
+    (marker) => marker.namespace === namespace && (isEnforced(live, marker) || !listsPolicies(live)),
+  );
+  const isShown = markers.some((marker) => isEnforced(live, marker));
   const claims = namesOf([...new Set(markers.flatMap((marker) => keptClaims(live, marker)))].filter(isOwned));
   if (claims.length === 0) return found;
   const disowned = JSON.stringify({ metadata: { ownerReferences: null } });
   return {
-    state: 'STUCK',
-    what: `is being deleted, and waits for ${namesText(claims)}, which deletion protection keeps`,
-    why: ['whenDeleted: Delete gave the PVCs to the StatefulSet, and the API server refuses their deletion'],
+    state: isShown ? 'STUCK' : 'UNDECIDED',
+    what: `is being deleted, and waits for ${namesText(claims)}, which deletion protection ${isShown ? 'keeps' : 'may keep'}`,
+    why: ['whenDeleted: Delete gave the PVCs to the StatefulSet, and the policy of that guard refuses their deletion'],
     steps: [
       {
         commands: [kubectl(workload, ['patch', 'pvc', ...claims, '--type=merge', `--patch=${disowned}`])],
@@ -60,6 +63,7 @@ export function withProtectedClaims(live: LiveObjects, workload: Workload, found
 export function abandonedClaims(live: LiveObjects): Diagnosed[] {
   if (!listsLastSet(live)) return [];
   return markersOf(live).flatMap((marker) => {
+    if (!isEnforced(live, marker)) return [];
     const { namespace } = marker;
     const name = labelOf(marker.raw, PROTECTION_LABEL)!;
     const claims = namesOf(keptClaims(live, marker));

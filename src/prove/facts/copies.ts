@@ -95,5 +95,8 @@ export const copies: Finder = (question) => {
       ? { ...read(`no acknowledged write is lost: ${how}`, [subject.manifest]), figures: { seconds: 0 } }
       : read(how, [subject.manifest]),
     ...(outcome.keptBy === 'copies' ? ofClients(replication!.form, outcome.why) : []),
+    ...(outcome.keptBy === 'copies' && subject.replicas === 2 && replication!.form.needsStandby === false
+      ? [assumed('the standby is up, because the primary of two servers commits alone without it')]
+      : []),
   ];
 };

@@ -138,10 +138,13 @@ const MIN_READY = 'minReady: Duration.seconds(10)';
 /** A database has no such property. */
 const WAIT = { yaml: 'minReadySeconds: 10', workload: MIN_READY, plus: MIN_READY, database: 'guards: { order: true }' };
 
-function lineAgainstRace(subject: Subject): string {
-  if (subject.guards.order !== 'off' && !subject.problem.minReady)
+/** Undefined for a database with a partition. */
+function lineAgainstRace(subject: Subject): string | undefined {
+  const { guards, problem, partition } = subject;
+  if (guards.order !== 'off' && !problem.minReady && partition === 0)
     return `the policies of the guards of release ${POLICIES_RELEASE}`;
-  return WAIT[authorOf(subject) ?? (ownEngineOf(subject) === undefined ? 'yaml' : 'database')];
+  const author = authorOf(subject) ?? (ownEngineOf(subject) === undefined ? 'yaml' : 'database');
+  return author === 'database' && partition > 0 ? undefined : WAIT[author];
 }
 
 /**
@@ -156,7 +159,9 @@ function race({ pods = 0, during = [] }: Stated, subject: Subject): Omit<Caveat,
   const evictions = afterEviction(set, least);
   const isWaiting = (subject.manifest.object.spec.minReadySeconds ?? 0) > SECONDS_BETWEEN_EVICTIONS;
   const isClose = during.includes('update') && evictions.isReached && evictions.pods - takenByUpdate(set) < pods;
-  if (!isClose || subject.isBudgetHeld || (isWaiting && waitsForAll(set))) return exceptions(SAME_MOMENT);
+  // When a canary is taken back, the pods below the partition count as updated, so the policy sees no update.
+  const isHeld = subject.isBudgetHeld && subject.partition === 0;
+  if (!isClose || isHeld || (isWaiting && waitsForAll(set))) return exceptions(SAME_MOMENT);
   const words = 'a drain during an update can stop one pod too many, in the moment when a pod becomes ready';
   return [
     ...exceptions(SAME_MOMENT),

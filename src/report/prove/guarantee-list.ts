@@ -128,7 +128,7 @@ const NO_PROOF = `${MARKS.calculated} is no proof: it follows from the settings,
 
 export const assumedPolicies = (sets: readonly SetReport[]): string[] =>
   sets.some((set) => set.summary?.assumesGuardPolicies)
-    ? ['From the cluster profile: the policies of the guards are installed, of release 1.7.0 or later.']
+    ? ['From the cluster profile: the policies of the guards are installed.']
     : [];
 
 export function protectionOf(sets: readonly SetReport[]): string[] {

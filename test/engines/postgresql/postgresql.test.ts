@@ -64,6 +64,7 @@ test('a database synthesizes these objects', () => {
     'Service db-read-only',
     'Service db-read-write',
     'ServiceAccount db',
+    'ServiceAccount db-deletion-protection',
     'ServiceAccount db-record',
     'StatefulSet db',
   ]);

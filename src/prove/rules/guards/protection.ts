@@ -11,9 +11,11 @@ import type { Subject } from '../../../subject';
 import { enforcedMarkers, markersOf, releasedClaimOf, releasedTemplateOf } from '../../../subject/guards';
 
 export function protectionFindings(subject: Subject, manifests: Manifests): GuardFinding[] {
-  if (['off', 'unavailable'].includes(subject.guards.deletionProtection)) return [];
+  // In a plan, the state also counts a marker that has left the manifests.
+  const markers = markersOf(subject.manifest, manifests);
+  if (markers.length === 0 || ['off', 'unavailable'].includes(subject.guards.deletionProtection)) return [];
   const enforced = enforcedMarkers(manifests, subject.namespace, subject.cluster);
-  const isEnforced = markersOf(subject.manifest, manifests).some((marker) => enforced.includes(marker));
+  const isEnforced = markers.some((marker) => enforced.includes(marker));
   if (stateOf(subject, 'deletionProtection') === 'off' && !isEnforced)
     return refusedRetention(subject).map((finding) => ({ ...finding, severity: 'warning' }));
   return [...unlisted(subject, manifests), ...released(subject, manifests), ...refusedRetention(subject)];
