@@ -102,7 +102,7 @@ test.each<ChartProps>([{ namespace: 'shop-${STAGE}' }, { labels: { stage: '${STA
   'with %j, Flux has to read the ConfigMaps, and finds only that variable',
   (props) => {
     const objects = shop(props);
-    expect(JSON.stringify(objects)).not.toContain('fluxcd.io');
+    expect(JSON.stringify(objects)).not.toContain('fluxcd.io/substitute');
     expect([...new Set(JSON.stringify(objects).match(/\$[{$]\w*/g))]).toEqual(['${STAGE']);
   },
 );

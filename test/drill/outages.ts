@@ -29,7 +29,10 @@ export const SPREAD: Edit = { props: { topologySpreadConstraints: [{ topology: T
 
 /** The test's store has the address of a Service, and stands for a bucket outside of the cluster. */
 export function expectProved(objects: readonly any[], statements = 2): void {
-  const [{ summary }] = prove(read(textOf(objects).replaceAll(ADDRESS.endpoint, 'https://s3.example.com'))).sets;
+  const { namespace } = objects.find(({ kind }) => kind === 'StatefulSet').metadata;
+  const metadata = { name: ADDRESS.caConfigMapName, namespace };
+  const authority = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'ca.crt': 'a certificate' } };
+  const [{ summary }] = prove(read(textOf([...objects, authority]).replaceAll(ADDRESS.endpoint, 'https://s3.example.com'))).sets;
   const stated = summary!.statements.filter(({ guarantee }) => guarantee?.startsWith('stated/'));
   expect(stated.map(({ status }) => status)).toEqual(Array(statements).fill('proved'));
 }

@@ -63,13 +63,15 @@ test.each<[string, Props | undefined, Props, RegExp]>([
   expect(plan.exitCode).toBe(name === 'removed backups' ? 1 : 0);
 });
 
-test('the move to a bucket fails if it also deletes the claim with the dumps', () => {
+test('the move to a bucket leaves the claim with the dumps, and fails if that claim lacks the marks for tools', () => {
   const before = yaml((chart) => {
     const metadata = { name: 'dumps' };
     const claim = new kplus.PersistentVolumeClaim(chart, 'dumps', { metadata, storage: Size.gibibytes(1) });
     return { backups: Backups.toClaim(claim) };
   });
-  expect(planText(planOf(before, yaml(to())))).toContain('DATA LOSS');
+  expect(planText(planOf(before, yaml(to())))).toContain('it stays');
+  const unmarked = before.replace(/^.*(?:Prune=false|resource-policy|fluxcd.io\/prune).*\n/gm, '');
+  expect(planText(planOf(unmarked, yaml(to())))).toContain('DATA LOSS');
 });
 
 test('overview shows the place, the retention and the source', () => {

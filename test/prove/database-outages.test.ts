@@ -218,3 +218,11 @@ test.each<[() => Guarantee, RegExp]>([
   [() => Guarantee.losesAtMost(5 as any, Outage.NODE), /Duration.minutes\(5\)/],
   [() => Guarantee.losesAtMost(Duration.hours(1), 'region' as any), /Outage.VOLUME or/],
 ])('a guarantee that cannot be checked is refused (%#)', (make, message) => expect(make).toThrow(message));
+
+test.each([
+  [2, true],
+  [3, false],
+])('of %d PostgreSQL servers, the primary commits alone without a standby: %s', (replicas, isAssumed) => {
+  const objects = database([postgresql(), `replicas: ${replicas}`], `db.require(Guarantee.${loses('seconds(0)', 'VOLUME')});`);
+  expect(JSON.stringify(prove(read(textOf(objects)))).includes('commits alone without it')).toBe(isAssumed);
+});
