@@ -5,11 +5,18 @@ import { ClaimRetention } from '../../src';
 import { affectedBy } from '../../src/plan/report';
 import { Bench, isReady } from '../cluster-bench/bench';
 import { diagnosisOfText } from '../diagnose/live';
+import { snippets } from '../docs/manual';
 import { pause } from '../nodes/processes';
 import { planOf } from '../plan/manifests';
 
 /** The API server compiles changed policies once in a second. */
 const RELOAD = 3;
+
+const [REPLACE, FORCE, FORCE_ALL, DELETE_ALL, APPLY] = [
+  ...snippets('how-to/guard-a-database', 'inline', 'kubectl replace'),
+  ...snippets('how-to/guard-a-database', 'inline', 'kubectl delete -f'),
+  ...snippets('how-to/guard-a-database', 'inline', 'kubectl apply'),
+].map(({ text }) => text);
 
 let bench: Bench;
 beforeAll(async () => {
@@ -28,8 +35,8 @@ async function deploy(namespace: string, objects = database(namespace)): Promise
 const outputOf = (commands: string, input = ''): Promise<string> => bench.type(`${commands} || true`, input);
 
 test.concurrent.each([
-  ['replace', 'kubectl replace --force -f -'],
-  ['delete', 'kubectl delete -f -'],
+  ['replace', `${FORCE_ALL} -`],
+  ['delete', `${DELETE_ALL} -`],
   ['background', 'kubectl delete sts db -n background'],
   ['foreground', 'kubectl delete sts db -n foreground --cascade=foreground'],
   ['all', 'kubectl delete all,pvc,sa --all -n all'],
@@ -43,7 +50,7 @@ test.concurrent.each([
     const { sets, exitCode } = await stage.diagnosis();
     expect(sets).toMatchObject([{ name: 'db', state: 'UNDECIDED', steps: [{ missing: expect.any(String) }, {}] }]);
     expect(exitCode).toBe(3);
-    await bench.apply(manifests);
+    await bench.type(`${APPLY} -f -`, manifests);
     await stage.settled();
     expect(await bench.volumes(name)).toEqual(volumes);
   },
@@ -57,9 +64,9 @@ test.concurrent('the error of a forced replacement has a diagnosis too', async (
 }, 200_000);
 
 test.concurrent.each([
-  ['put', 'kubectl replace -f -'],
+  ['put', `${REPLACE} -f -`],
   ['orphan', 'kubectl delete sts db -n orphan --cascade=orphan && kubectl apply -f -'],
-  ['alone', 'kubectl replace --force -f - -n alone'],
+  ['alone', `${FORCE} -f - -n alone`],
   [
     'zero',
     'kubectl scale sts db -n zero --replicas=0 && kubectl wait pod/db-0 -n zero --for=delete && kubectl apply -f -',
