@@ -42,7 +42,9 @@ export function tour(say: Say, palette: Palette): string[] {
 
   say('');
   say(palette.strong('More examples written with constructs:'));
-  const apps = proofOf(APPS.map(synthesize));
+  // The policies of one example would guard the databases of all examples.
+  const groups = Map.groupBy(APPS.map(synthesize), ({ text }) => text.includes('kind: ValidatingAdmissionPolicy'));
+  const apps = { sets: [...groups.values()].flatMap((files) => proofOf(files).sets) };
   const unexpectedApps = APPS.filter(
     (example) => !showApp(example, within(apps.sets, example.app.outdir), say, palette),
   );

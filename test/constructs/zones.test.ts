@@ -38,6 +38,7 @@ test("the right to read nodes goes to the user's account, and its token only to 
     'shop',
   );
   expect(objects.filter(({ kind }) => kind === 'ServiceAccount').map(({ metadata }) => metadata.name)).toEqual([
+    'events-deletion-protection',
     'events-record',
   ]);
   expect(find(objects, 'ClusterRoleBinding').subjects).toEqual([

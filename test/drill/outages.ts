@@ -32,7 +32,9 @@ export function expectProved(objects: readonly any[], statements = 2): void {
   const { namespace } = objects.find(({ kind }) => kind === 'StatefulSet').metadata;
   const metadata = { name: ADDRESS.caConfigMapName, namespace };
   const authority = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'ca.crt': 'a certificate' } };
-  const [{ summary }] = prove(read(textOf([...objects, authority]).replaceAll(ADDRESS.endpoint, 'https://s3.example.com'))).sets;
+  const [{ summary }] = prove(
+    read(textOf([...objects, authority]).replaceAll(ADDRESS.endpoint, 'https://s3.example.com')),
+  ).sets;
   const stated = summary!.statements.filter(({ guarantee }) => guarantee?.startsWith('stated/'));
   expect(stated.map(({ status }) => status)).toEqual(Array(statements).fill('proved'));
 }

@@ -223,6 +223,9 @@ test.each([
   [2, true],
   [3, false],
 ])('of %d PostgreSQL servers, the primary commits alone without a standby: %s', (replicas, isAssumed) => {
-  const objects = database([postgresql(), `replicas: ${replicas}`], `db.require(Guarantee.${loses('seconds(0)', 'VOLUME')});`);
+  const objects = database(
+    [postgresql(), `replicas: ${replicas}`],
+    `db.require(Guarantee.${loses('seconds(0)', 'VOLUME')});`,
+  );
   expect(JSON.stringify(prove(read(textOf(objects)))).includes('commits alone without it')).toBe(isAssumed);
 });

@@ -87,7 +87,12 @@ test.each<[string, object, Props, string]>([
   ['valkey', { sentinel: false }, {}, 'kept kept! latest! all! all!'],
   ['valkey', { sentinel: false, ...chooseSpeed('valkey') }, {}, 'kept latest! latest! all! all!'],
   ['valkey', { sentinel: false, configurationLines: ['appendfsync everysec'] }, {}, 'kept latest! latest! all! all!'],
-  ['valkey', { sentinel: false, configurationLines: ['"appendfsync" "everysec"'] }, {}, 'kept latest! latest! all! all!'],
+  [
+    'valkey',
+    { sentinel: false, configurationLines: ['"appendfsync" "everysec"'] },
+    {},
+    'kept latest! latest! all! all!',
+  ],
   ['valkey', { standalone }, { replicas: 1 }, 'kept kept! all! all! all!'],
   ['valkey', { standalone, configuration: EVICTS }, { replicas: 1 }, 'kept latest! all! all! all!'],
   ['valkey', { sentinel: false, configurationLines: ['appendonly no'] }, {}, 'latest latest! latest! all! all!'],

@@ -39,6 +39,7 @@ test('the proof for PostgreSQL names the event that its model lacks', () => {
   expect(summary!.statements[0].exceptions).toEqual([
     'a primary lost with no synchronous standby',
     'a broken image at the first install',
+    'policies of the order guard that these files do not show',
   ]);
 });
 
