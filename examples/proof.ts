@@ -19,6 +19,10 @@ export function proofOf(files: readonly File[]): Report {
   return report;
 }
 
+/** The policies of one app would guard the databases of all apps, so apps with policies are proved apart. */
+export const proofsOfApps = (files: readonly File[]): Report[] =>
+  [...Map.groupBy(files, ({ text }) => text.includes('kind: ValidatingAdmissionPolicy')).values()].map(proofOf);
+
 /**
  * The rules that are refuted with this severity. Limits that no manifest of this kind can avoid are left out, unless `expected` names them.
  */

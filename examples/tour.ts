@@ -4,7 +4,7 @@ import { pathToFileURL } from 'url';
 import type { Chart } from 'cdk8s';
 import { APPS, Example } from './apps';
 import { ACCIDENTS, runDemo } from './demos';
-import { File, proofOf, refutedRules, statesOf } from './proof';
+import { File, proofOf, proofsOfApps, refutedRules, statesOf } from './proof';
 import { REFUTED, Refuted } from './refuted';
 import { app as shop } from './shop/main';
 import { thousands } from '../src/base/format';
@@ -42,11 +42,10 @@ export function tour(say: Say, palette: Palette): string[] {
 
   say('');
   say(palette.strong('More examples written with constructs:'));
-  // The policies of one example would guard the databases of all examples.
-  const groups = Map.groupBy(APPS.map(synthesize), ({ text }) => text.includes('kind: ValidatingAdmissionPolicy'));
-  const apps = { sets: [...groups.values()].flatMap((files) => proofOf(files).sets) };
+  const apps = proofsOfApps(APPS.map(synthesize));
+  const setsOfApps = apps.flatMap(({ sets }) => sets);
   const unexpectedApps = APPS.filter(
-    (example) => !showApp(example, within(apps.sets, example.app.outdir), say, palette),
+    (example) => !showApp(example, within(setsOfApps, example.app.outdir), say, palette),
   );
 
   say(
@@ -64,7 +63,7 @@ export function tour(say: Say, palette: Palette): string[] {
     return !showRefuted(each, within(broken.sets, folder), within(fixed.sets, folder), say, palette);
   });
 
-  const proofs = [stages, apps, broken, fixed];
+  const proofs = [stages, ...apps, broken, fixed];
   const total = (count: (report: Report) => number) => proofs.reduce((sum, report) => sum + count(report), 0);
   const unexpected = [...unexpectedAccidents, ...unexpectedApps, ...unexpectedRefuted].map(({ name }) => name);
   if (unexpectedStages.length > 0) unexpected.unshift('shop');

@@ -1,11 +1,12 @@
 import { readdirSync } from 'fs';
 import { basename, dirname, join } from 'path';
 import { APPS } from '../../examples/apps';
-import { proofOf, refutedRules } from '../../examples/proof';
+import { proofsOfApps, refutedRules } from '../../examples/proof';
 import { exampleFiles } from '../../projenrc/example-files';
 import { read } from '../../projenrc/files';
 
-const sets = proofOf(APPS.map(({ name, app }) => ({ path: `${name}/app.k8s.yaml`, text: app.synthYaml() }))).sets;
+const files = APPS.map(({ name, app }) => ({ path: `${name}/app.k8s.yaml`, text: app.synthYaml() }));
+const sets = proofsOfApps(files).flatMap((report) => report.sets);
 
 test.each(Object.entries(exampleFiles()))('%s is up to date: `npm run generate -- examples`', (path, text) => {
   expect(read(path)).toBe(text);

@@ -5,7 +5,7 @@ import type { Assignment } from '../parameters/dialect';
 const [isYes, isNo] = [matches(/^yes$/), matches(/^no$/)];
 
 function normalize([written, value]: Assignment): Assignment[] {
-  const name = written.toLowerCase().replace(/["']/g, '').replace('slave', 'replica');
+  const name = written.toLowerCase().replace('slave', 'replica');
   const unquoted = value.replace(/["']/g, '').trim();
   // A server can have many of these lines.
   if (name === 'rename-command') return [[`${name} ${unquoted.split(/\s/)[0].toUpperCase()}`, '']];

@@ -5,12 +5,21 @@ import type { Settings } from '../settings';
 
 const BYTES = new Map(Object.entries({ '': 1, b: 1, k: 1e3, kb: 2 ** 10, m: 1e6, mb: 2 ** 20, g: 1e9, gb: 2 ** 30 }));
 
+/** The name of a directive may be in quotes too. */
+const directivesIn = (text = ''): Assignment[] =>
+  parseLines(
+    text
+      .split('\n')
+      .map((line) => line.trim().replace(/^(["'])([\w-]+)\1/, '$2'))
+      .join('\n'),
+  );
+
 /** The server joins its arguments, and begins a line at each that has two dashes. */
 function read(args: readonly string[], files: Settings['files']): Assignment[] {
   const [start, ...lines] = ` ${args.join(' ')}`.split(' --');
-  const options = parseLines(lines.join('\n'));
-  const file = start.split(' ').flatMap((word) => parseLines(files.get(word)));
-  const included = parseLines(files.get(new Map(options).get('include') ?? ''));
+  const options = directivesIn(lines.join('\n'));
+  const file = start.split(' ').flatMap((word) => directivesIn(files.get(word)));
+  const included = directivesIn(files.get(new Map(options).get('include') ?? ''));
   return [...file, ...options, ...included].map(([name, value]) => [name.toLowerCase(), value]);
 }
 
