@@ -130,7 +130,7 @@ test.concurrent.each([
       expect(await stage.followDiagnosis()).toBe('STUCK');
     }
     await stage.settled();
-    expect(stage.size).toBe(row[3]);
+    await stage.until('the surplus pods are gone', () => stage.size === row[3]);
   },
   200_000,
 );
