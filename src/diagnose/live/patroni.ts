@@ -7,6 +7,7 @@ import type { Workload } from './workload';
 import { fieldAt, type JsonObject, objectOrEmpty } from '../../manifest/json';
 import { annotationOf, labelsOf, objectName } from '../../manifest/metadata';
 import { perObject } from '../../manifest/per-object';
+import { isOn } from '../../prove/losses/forms';
 
 /** The labels of constructs/engines/postgresql/failover/patroni.ts. */
 const PATRONI_SCOPE = 'cdk8s-stateful/cluster';
@@ -59,8 +60,6 @@ export function storedParameters(live: LiveObjects, workload: Workload): JsonObj
   const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
   return objectOrEmpty(fieldAt(config, ['postgresql', 'parameters']));
 }
-
-const isOn = (value: unknown): boolean => /^(?:true|on|yes|1|quorum)$/i.test(String(value));
 
 /**
  * Whether commits wait while no standby is synchronous. Undefined if the input lacks the dynamic configuration, or if

@@ -1,6 +1,7 @@
 /** Deletions that deletion protection has stopped halfway. */
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
+import { unique } from '../../manifest/grouped';
 import { PROTECTION_LABEL, RELEASE } from '../../manifest/guards/names';
 import { bindsProtection, isReleased, listsClaim, markersIn } from '../../manifest/guards/recognize';
 import { labelOf, metadataOf } from '../../manifest/metadata';
@@ -39,7 +40,7 @@ export function withProtectedClaims(live: LiveObjects, workload: Workload, found
     (marker) => marker.namespace === namespace && (isEnforced(live, marker) || !listsPolicies(live)),
   );
   const isShown = markers.some((marker) => isEnforced(live, marker));
-  const claims = namesOf([...new Set(markers.flatMap((marker) => keptClaims(live, marker)))].filter(isOwned));
+  const claims = namesOf(unique(markers.flatMap((marker) => keptClaims(live, marker))).filter(isOwned));
   if (claims.length === 0) return found;
   const disowned = JSON.stringify({ metadata: { ownerReferences: null } });
   return {
@@ -63,11 +64,11 @@ export function withProtectedClaims(live: LiveObjects, workload: Workload, found
 export function abandonedClaims(live: LiveObjects): Diagnosed[] {
   if (!listsLastSet(live)) return [];
   return markersOf(live).flatMap((marker) => {
-    if (!isEnforced(live, marker)) return [];
     const { namespace } = marker;
     const name = labelOf(marker.raw, PROTECTION_LABEL)!;
+    if (live.find('StatefulSet', name, namespace) || !isEnforced(live, marker)) return [];
     const claims = namesOf(keptClaims(live, marker));
-    if (claims.length === 0 || live.find('StatefulSet', name, namespace) || isUsed(live, namespace, claims)) return [];
+    if (claims.length === 0 || isUsed(live, namespace, claims)) return [];
     const isRecent = eventsOfNamespace(live, namespace).some(
       ({ about }) => about.name === name || (about.kind === 'Pod' && about.name.replace(/-\d+$/, '') === name),
     );

@@ -76,7 +76,8 @@ const settingGap = (name: string, value?: string): Gap => ({
   better: `remove the setting ${name}`,
 });
 
-const isOn = (value: Json | undefined): boolean => /^(?:true|on|yes|1|quorum)$/i.test(String(value));
+/** A switch in Patroni's settings. */
+export const isOn = (value: Json | undefined): boolean => /^(?:true|on|yes|1|quorum)$/i.test(String(value));
 
 /** https://patroni.readthedocs.io/en/latest/replication_modes.html */
 function withPatroni(patroni: JsonObject, { replicas, setting }: Server): Partial<Form> {
