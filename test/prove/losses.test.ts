@@ -71,7 +71,9 @@ const SHARED = { antiAffinity: AntiAffinity.PREFERRED };
 const EVICTS = { 'maxmemory-policy': 'allkeys-lru' };
 const standalone = true;
 
-test.each<[string, object, Props, string]>([
+type Row = [engine: string, options: object, props: Props, table: string];
+
+test.each<Row>([
   ['postgresql', {}, {}, 'kept kept kept all! all!'],
   ['postgresql', {}, { backups }, 'kept kept kept all! all!'],
   ['postgresql', {}, UPLOADED, 'kept kept kept latest! latest!'],
@@ -107,7 +109,29 @@ test.each<[string, object, Props, string]>([
   ['etcd', {}, { ...SPREAD, replicas: 5 }, 'kept kept kept kept all!'],
   ['kafka', {}, SHARED, 'kept kept! kept all! all!'],
   ['kafka', chooseSpeed('kafka'), SHARED, 'kept latest! kept all! all!'],
+  ['kafka', { configuration: { 'default.replication.factor': '2' } }, SPREAD, 'kept kept! kept kept! all!'],
+  ['kafka', { configuration: { 'min.insync.replicas': '${COPIES}' } }, {}, 'latest latest latest all! all!'],
+  ['postgresql', { parameters: { synchronous_commit: '${COMMIT}' } }, {}, 'latest latest latest all! all!'],
+  ['postgresql', { parameters: { synchronous_commit: 'remote_write' } }, SHARED, 'kept latest! kept all! all!'],
+  ['valkey', { sentinel: false, configuration: { appendonly: '${LOG}' } }, {}, 'latest latest! latest! all! all!'],
   ['clickhouse', {}, {}, 'kept kept kept! all! all!'],
+  ['clickhouse', {}, SHARED, 'kept kept! kept! all! all!'],
+  ...[
+    { 'merge_tree.fsync_after_insert': '0' },
+    { 'merge_tree.fsync_part_directory': 'false' },
+    { 'replicated_merge_tree.fsync_after_insert': '0' },
+    { 'merge_tree.fsync_after_insert.@from_env': 'SYNC' },
+    { 'merge_tree.@remove': '1' },
+    { 'merge_tree.@replace': '1', 'merge_tree.parts_to_throw_insert': '600' },
+  ].map((configuration): Row => ['clickhouse', { configuration }, SHARED, 'kept latest! kept! all! all!']),
+  [
+    'clickhouse',
+    { configuration: { 'merge_tree.parts_to_throw_insert': '600' } },
+    SHARED,
+    'kept kept! kept! all! all!',
+  ],
+  ['clickhouse', { configuration: { 'profiles.fast.insert_quorum': '0' } }, {}, 'latest latest latest! all! all!'],
+  ['clickhouse', { configuration: { 'profiles.slow.max_threads': '1' } }, {}, 'kept kept kept! all! all!'],
   ['clickhouse', chooseSpeed('clickhouse'), {}, 'latest latest latest! all! all!'],
   [
     'clickhouse',
@@ -264,6 +288,20 @@ test('each format has it, and the run passes', () => {
   expect(text(report, { verbose: true })).toMatch(/a volume +writes +latest lost: replication is asynchronous/);
   expect(JSON.parse(json(report)).sets[0].losses.volume.writes).toBe('latest lost');
   expect(proveView(report).sections[0].table!.rows).toHaveLength(5);
+});
+
+test.each<[string, object]>([
+  ['clickhouse', { configuration: { 'merge_tree.fsync_after_insert': '0' } }],
+  ['clickhouse', { configuration: { 'profiles.fast.insert_quorum': '1' } }],
+  ['kafka', { configuration: { 'default.replication.factor': '2' } }],
+  ['postgresql', { parameters: { synchronous_commit: 'remote_write' } }],
+  ['postgresql', { parameters: { synchronous_commit: '${COMMIT}' } }],
+  ['valkey', { configuration: { 'min-replicas-to-write': '0' } }],
+  ['valkey', { configuration: { 'min-replicas-max-lag': '0' } }],
+  ['valkey', { configuration: { 'replica-priority': '10' } }],
+])('plan stops a running %s that gets %j, and passes the way back', (name, options) => {
+  const [usual, weaker] = [{}, options].map((each) => readProvable(database(name, each)).input);
+  expect([plan(usual, weaker).exitCode, plan(weaker, usual).exitCode]).toEqual([1, 0]);
 });
 
 test('plan shows a removed backup and fails, and is silent about an added one', () => {

@@ -36,6 +36,12 @@ export interface HarmfulParameter {
   readonly risks: readonly Risk[];
 }
 
+export interface OpenValue {
+  readonly name: string;
+  /** Those of all its harmful values. */
+  readonly risks: readonly Risk[];
+}
+
 /** The kubelet, Flux or a template fills these in. */
 export const isPlaceholder = (value: string): boolean => /\$[({]|\{\{/.test(value);
 
@@ -66,11 +72,11 @@ export function findHazards(engine: string, assignments: Iterable<Assignment>, s
 }
 
 /** The parameters whose value the manifests leave open, although some values change a guarantee about outages. */
-export function findOpenValues(engine: string, assignments: Iterable<Assignment>, setup: Setup): string[] {
+export function findOpenValues(engine: string, assignments: Iterable<Assignment>, setup: Setup): OpenValue[] {
   const risky = possibleHazards(engine, setup).filter(({ risks = [] }) => risks.some((risk) => risk !== 'unknown'));
   return [...normalized(engine, assignments)]
     .filter(([name, value]) => isPlaceholder(value) && risky.some((each) => hasName(each, name)))
-    .map(([name]) => name);
+    .map(([name]) => ({ name, risks: risky.flatMap((each) => (hasName(each, name) ? each.risks! : [])) }));
 }
 
 const patternOf = perObject(({ names }: Hazard) => new RegExp(`^(?:${names.trim().replace(/\s+/g, '|')})$`));

@@ -59,6 +59,7 @@ const DURABILITY: readonly Hazard[] = [
   },
   {
     names: 'synchronous_commit',
+    risks: ['unsynced'],
     when: matches(/^remote_write$/),
     needs: ['hasFailover', 'hasReplicas'],
     harm: 'the standby answers before it has flushed a commit, so a failover after a power cut can lose that commit',

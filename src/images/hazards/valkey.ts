@@ -27,6 +27,7 @@ const FAILOVER_COMMANDS = 'PUBLISH|REPLICAOF|SLAVEOF|SUBSCRIBE|WAIT';
 const SERVER: readonly Hazard[] = [
   {
     names: 'appendonly',
+    risks: ['unwritten'],
     when: unlessCache(isNo),
     harm: 'a crash loses all writes since the last snapshot',
     advice: 'leave appendonly out. For a cache, write cacheMemory',
@@ -120,10 +121,12 @@ const FAILOVER: readonly Hazard[] = [
   },
   {
     names: 'replica-priority',
+    risks: ['unreplicated'],
     harm: 'a replica that has restarted can be promoted before it has caught up, which loses writes',
   },
   {
     names: 'min-replicas-(to-write|max-lag)',
+    risks: ['unreplicated'],
     when: unlessCache(matches(/^0$/)),
     harm: 'a primary that is cut off goes on acknowledging writes, which the failover loses',
   },

@@ -86,7 +86,7 @@ export const settings: Finder = (question) => {
         ]
       : []),
     ...(harmful ? [unknown(harmful.why, harmful.better!, sources)] : []),
-    ...(openValues ?? []).map((name) =>
+    ...(openValues ?? []).map(({ name }) =>
       unknown(
         `the value of ${name} is filled in later, and some values lose writes`,
         'write the value itself',

@@ -56,7 +56,7 @@ function isDrilled(form: Form, loss: Loss, { writes, acts }: Outcome, backups: B
 
 /** For three servers that are placed as in the tests. */
 export function findBasis(form: Form, loss: Loss, outcome: Outcome, backups: Backups | undefined): LossRow['basis'] {
-  if (form.unwritten) return REASONED;
+  if (form.unwritten || form.needsAll) return REASONED;
   if (isDrilled(form, loss, outcome, backups)) return { writes: 'record', acts: 'record' };
   const { writes, acts } = outcome;
   const isSearched = SEARCHED.includes(form.name) && (loss === 'pod' || loss === 'volume');

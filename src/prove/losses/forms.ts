@@ -1,6 +1,6 @@
 /** The ways in which servers keep writes. They are read from the pods, so the manifests of each release have them. */
 import { yamlValue } from '../../manifest/yaml';
-import { type HarmfulParameter, findHazards, findOpenValues, normalized } from '../../images/hazards';
+import { type HarmfulParameter, findHazards, findOpenValues, normalized, type OpenValue } from '../../images/hazards';
 import { type Risk, RISKS, type Setup } from '../../images/hazards/hazard';
 import { isFalse as isOff, parseNumber } from '../../images/parameters/postgresql';
 import { QUORUM_ANNOTATION } from '../../manifest/annotations';
@@ -43,7 +43,7 @@ export interface Form extends Readonly<Partial<Record<Risk, Gap>>> {
   /** Present if the manifests do not show a setting that decides the number of copies. */
   readonly unread?: Gap;
   /** The harmful settings whose values the manifests leave open. */
-  readonly openValues?: readonly string[];
+  readonly openValues?: readonly OpenValue[];
   /** The seconds after which PostgreSQL archives a WAL segment that is not full. */
   readonly archiveTimeout?: number;
   /** The server writes no data to its volume. */
@@ -58,14 +58,18 @@ export interface Form extends Readonly<Partial<Record<Risk, Gap>>> {
   readonly canArchive?: boolean;
 }
 
-interface Server {
+interface Settings {
+  readonly names: readonly string[];
+  /** In lower case. */
+  readonly setting: (name: string) => string | undefined;
+}
+
+interface Server extends Settings {
   readonly hasVoters: boolean;
   /** The configuration of Patroni. It is empty if the manifests do not show it. */
   readonly patroni?: JsonObject;
   readonly isStandalone: boolean;
   readonly replicas: number;
-  /** In lower case. */
-  readonly setting: (name: string) => string | undefined;
 }
 
 const ASYNCHRONOUS = 'replication is asynchronous';
@@ -163,19 +167,37 @@ const cassandra = (): Form => ({
   volumeStep: 'run nodetool removenode and repair',
 });
 
-function clickhouse({ setting }: Server): Form {
-  const [quorum, waits] = [setting('insert_quorum'), setting('wait_for_async_insert')];
-  const inProfile = (name: string, value?: string): Gap => settingGap(`profiles.default.${name}`, value);
+/** A replicated table takes the settings of `merge_tree`, unless `replicated_merge_tree` has them too. */
+export function unsyncedInserts(setting: Settings['setting']): Gap | undefined {
+  for (const each of ['fsync_after_insert', 'fsync_part_directory']) {
+    const name = [`replicated_merge_tree.${each}`, `merge_tree.${each}`].find(
+      (candidate) => setting(candidate) !== undefined && !isOn(setting(candidate)),
+    );
+    if (name !== undefined) return { why: `${name} is not on`, better: `remove the setting ${name}` };
+    if (setting(`merge_tree.${each}`) === undefined)
+      return { why: 'inserts are not synced', better: `set 'merge_tree.${each}': '1'` };
+  }
+  return undefined;
+}
+
+function clickhouse({ names, setting }: Server): Form {
+  /** Any user can be given any profile. */
+  function inProfiles(wanted: string, isHarmful: (value: string) => boolean): Gap | undefined {
+    const name = names.find(
+      (each) => each.startsWith('profiles.') && each.endsWith(`.${wanted}`) && isHarmful(setting(each)!),
+    );
+    return name === undefined ? undefined : settingGap(name, setting(name));
+  }
   const alone = { why: 'one server acknowledges an insert', better: FOR_CLIENTS.quorum };
-  const unreplicated = quorum === undefined ? alone : inProfile('insert_quorum', quorum);
-  const unwritten = isOff(waits) ? inProfile('wait_for_async_insert', waits) : undefined;
+  const minority = inProfiles('insert_quorum', (value) => value !== 'auto' && !(Number(value) >= 2));
+  const unwritten = inProfiles('wait_for_async_insert', (value) => !isOn(value));
   return {
     ...sharded('clickhouse', 'in replicated tables'),
     shard: 'table',
-    unreplicated: quorum === 'auto' || Number(quorum) >= 2 ? unwritten : unreplicated,
+    unreplicated: setting('profiles.default.insert_quorum') === undefined ? alone : (minority ?? unwritten),
     unwritten,
-    needsAll: Number(quorum) > 2 ? unreplicated : undefined,
-    unsynced: { why: 'inserts are not synced' },
+    needsAll: inProfiles('insert_quorum', (value) => Number(value) > 2),
+    unsynced: unsyncedInserts(setting),
     volumeStep: 'drop the replica, and create its tables again',
     withoutBackup: 'the engine has no backup',
   };
@@ -229,7 +251,7 @@ function gapOf({ name, value, text, harm, advice }: HarmfulParameter, risk: Risk
 /** Adds the risks of the server's settings to the form that `shape` makes from them. */
 function withSettings(
   { engine, container, setup }: { readonly engine: string; readonly container: Container; readonly setup: Setup },
-  shape: (setting: Server['setting']) => Form,
+  shape: (settings: Settings) => Form,
   subject: Subject,
   manifests: Manifests,
 ): Form {
@@ -241,10 +263,22 @@ function withSettings(
     return hazard === undefined ? [] : [[risk, gapOf(hazard, risk)] as const];
   });
   return {
-    ...shape((name) => values.get(name)?.trim().toLowerCase()),
+    ...shape({ names: [...values.keys()], setting: (name) => values.get(name)?.trim().toLowerCase() }),
     ...Object.fromEntries(gaps),
     openValues: findOpenValues(engine, assignments, setup),
   };
+}
+
+/** The form if each value that the manifests leave open turns out to be harmful. */
+export function inWorstCase(form: Form): Form {
+  const gaps = RISKS.flatMap((risk) => {
+    const name = form.openValues?.find(({ risks }) => risks.includes(risk))?.name;
+    if (name === undefined || form[risk] !== undefined) return [];
+    return [
+      [risk, { why: `the value of ${name} is filled in later`, better: `write the value of ${name} itself` }] as const,
+    ];
+  });
+  return { ...form, ...Object.fromEntries(gaps) };
 }
 
 /** The first line of our scripts, or a variable of ClickHouse, which may have no script. */
@@ -266,7 +300,7 @@ function findForm(subject: Subject, manifests: Manifests): Form | undefined {
     isStandalone: (container.command ?? []).some((word) => word.endsWith('/standalone.sh')),
     replicas: subject.replicas,
   };
-  const shape = (setting: Server['setting']): Form => FORMS[engine]({ ...server, setting }, engine);
+  const shape = (settings: Settings): Form => FORMS[engine]({ ...server, ...settings }, engine);
   return withSettings({ engine, container, setup: ownSetup(subject, container) }, shape, subject, manifests);
 }
 
@@ -278,7 +312,7 @@ export const readForm = (subject: Subject, manifests: Manifests): Form | undefin
 /** The values that lose writes do so in any image. The needs of the library's scripts do not concern others. */
 function ofOthers(
   server: { readonly engine: string; readonly container: Container },
-  shape: (setting: Server['setting']) => Form,
+  shape: (settings: Settings) => Form,
   subject: Subject,
   manifests: Manifests,
 ): Form {
@@ -295,8 +329,8 @@ export function formOfOthers(
   manifests: Manifests,
 ): Form {
   const patroni = patroniAmong(settingsOf(container, { set: subject.manifest, manifests }));
-  const shape = (setting: Server['setting']): Form =>
-    FORMS[engine]({ hasVoters, patroni, isStandalone: false, replicas: subject.replicas, setting }, engine);
+  const shape = (settings: Settings): Form =>
+    FORMS[engine]({ hasVoters, patroni, isStandalone: false, replicas: subject.replicas, ...settings }, engine);
   return ofOthers({ engine, container }, shape, subject, manifests);
 }
 

@@ -1,7 +1,7 @@
 /** Says what a `StatefulDatabase` loses with a pod, a node, a volume, a zone or the cluster. */
 import { afterTotalLoss, type Backups, readBackups, type TotalLoss } from './backups';
 import { findBasis, REASONED } from './evidence';
-import { type Form, type Gap, readForm } from './forms';
+import { type Form, type Gap, inWorstCase, readForm } from './forms';
 import { type LastCopy, lastCopyOf } from './last-copy';
 import type { Kept, Loss, LossRow, LossTable, Outcome } from '../loss-table';
 import type { Manifests } from '../../manifest/objects';
@@ -58,8 +58,9 @@ export function findLosses(
   manifests: Manifests,
   helpers: readonly PodGroup[] = helperPods(subject, manifests),
 ): LossTable | undefined {
-  const database = databaseIn(subject, manifests, helpers);
-  if (database === undefined) return undefined;
+  const written = databaseIn(subject, manifests, helpers);
+  if (written === undefined) return undefined;
+  const database = { ...written, form: inWorstCase(written.form) };
   const isAsTested = subject.replicas === TESTED_REPLICAS && hasLastingVolume(database);
   const row = (loss: Loss, isTested = isAsTested): LossRow => {
     const { keptBy: _, ...outcome } = OUTCOMES[loss](database);
@@ -118,18 +119,24 @@ function fate(gap: Gap | undefined, condition?: string): Pick<Outcome, 'writes' 
   return gap === undefined ? { writes: 'kept', why: condition } : { writes: 'latest lost', ...gap };
 }
 
-const afterFailover = ({ unreplicated, condition, noFailover }: Form): Kept => ({
-  ...fate(unreplicated, condition),
-  keptBy: 'copies',
-  ...(noFailover
-    ? { acts: 'you', recovery: 'promote another server' }
-    : { acts: 'nobody', recovery: 'the others go on' }),
-});
+type Recovery = Pick<Outcome, 'acts' | 'recovery'>;
+
+const REPLACE_SERVER: Recovery = { acts: 'you', recovery: 'bring the server back or replace it' };
+
+/** @param untilBack how the lost server returns, if writes need all servers */
+function afterFailover(form: Form, untilBack = REPLACE_SERVER): Kept {
+  const { unreplicated, condition, noFailover, needsAll } = form;
+  const kept = { ...fate(unreplicated, condition), keptBy: 'copies' } as const;
+  if (noFailover) return { ...kept, acts: 'you', recovery: 'promote another server' };
+  if (!needsAll) return { ...kept, acts: 'nobody', recovery: 'the others go on' };
+  const recovery = `${untilBack.recovery}. Until then, some writes are refused`;
+  return { better: needsAll.better, ...kept, acts: untilBack.acts, recovery };
+}
 
 function losePod(database: Database): Kept {
   const { form } = database;
   if (!hasLastingVolume(database)) return loseVolume(database);
-  if (failsOver(database)) return afterFailover(form);
+  if (failsOver(database)) return afterFailover(form, { acts: 'nobody', recovery: 'a new pod starts' });
   return { ...fate(form.unwritten), keptBy: 'volume', acts: 'nobody', recovery: 'writes wait for the new pod' };
 }
 
@@ -160,9 +167,10 @@ function loseVolume(database: Database, takesClaims = false): Kept {
     const better = serversOf(subject) < 3 ? 'run 3 replicas' : undefined;
     return restored(database, { why: 'no other server has all data', better, takesClaims });
   }
-  const outcome = afterFailover(form);
+  const copying: Recovery = { acts: 'nobody', recovery: 'the server copies the others' };
+  const outcome = afterFailover(form, copying);
   if (form.volumeStep !== undefined) return { ...outcome, acts: 'you', recovery: form.volumeStep };
-  return form.noFailover ? outcome : { ...outcome, recovery: 'the server copies the others' };
+  return form.noFailover || form.needsAll ? outcome : { ...outcome, ...copying };
 }
 
 /** The loss of a node or a zone with one server and its volume. */

@@ -4,6 +4,7 @@ import { givenParameters, patroniAmong, patroniArguments, patroniSettings } from
 import { podOf } from './pods';
 import type { Setup } from '../../images/hazards/hazard';
 import { DIALECTS } from '../../images/parameters';
+import { readElements } from '../../images/parameters/clickhouse';
 import { type Assignment, parseOption } from '../../images/parameters/dialect';
 import { QUORUM_ANNOTATION } from '../../manifest/annotations';
 import type { Container } from '../../manifest/api/types';
@@ -16,11 +17,12 @@ import type { Pods } from '../../subject/pods';
 /** Stands for a value that is not among the manifests. */
 const FROM_ELSEWHERE = '$(UNKNOWN)';
 
-/** The settings that all queries of ClickHouse get, from the file with the users. Its first `default` is the profile. */
-function defaultProfile(users = ''): Assignment[] {
-  const profile = users.split('<profiles><default>')[1]?.split('</default>')[0] ?? '';
-  return [...profile.matchAll(/<(\w+)>([^<]*)<\//g)].map(([, name, value]) => [name, value]);
-}
+/** The profiles are in the file with the users. */
+const CLICKHOUSE_FILES = [
+  '/etc/clickhouse-members/users.xml',
+  '/etc/clickhouse-server/config.d/server.xml',
+  '/etc/clickhouse-server/config.d/settings.xml',
+];
 
 function writtenFor(workload: Pods, manifests: Manifests, server: Container): Iterable<Assignment> {
   const settings = settingsIn(workload, manifests, server);
@@ -29,7 +31,7 @@ function writtenFor(workload: Pods, manifests: Manifests, server: Container): It
   // `givenParameters` lacks MongoDB and Redis, and has only the last of Valkey's lines with one name.
   if (isOwn && server.name === 'mongodb') return [['', files.get('/etc/mongod-settings/mongod.conf') ?? '']];
   if (isOwn && ['redis', 'valkey'].includes(server.name)) return DIALECTS.valkey.read(server.args ?? [], files);
-  if (isOwn && server.name === 'clickhouse') return defaultProfile(files.get('/etc/clickhouse-members/users.xml'));
+  if (isOwn && server.name === 'clickhouse') return readElements(CLICKHOUSE_FILES.map((path) => files.get(path) ?? ''));
   const given = givenParameters(workload, manifests).find(({ container }) => container.name === server.name)?.values;
   if (isOwn && given !== undefined) return given;
   // A script can override a variable, with a value that only its shell knows.
