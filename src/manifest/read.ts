@@ -2,6 +2,7 @@
 import { CONSTRUCT_ANNOTATION } from './annotations';
 import { typed } from './api/typed';
 import type { LabelSelector } from './api/types';
+import { same } from './compare';
 import type { Diagnostic, Location } from './diagnostic';
 import { emptyObject, isObject, type Json, type JsonObject } from './json';
 import { readDocument } from './yaml/document';
@@ -342,9 +343,21 @@ function qualified(apiVersion: string, kind: string): string {
   return version === undefined ? kind : `${kind}.${group}`;
 }
 
+const identityOf = (object: WrittenObject, namespace: string | null): string =>
+  JSON.stringify([apiGroup(object), object.kind, namespace, object.name]);
+
+/** Tools write a namespace into policies and bindings too, and the API server drops it. Equal copies do no harm. */
+function conflictingPolicy(object: WrittenObject, { byName }: State): WrittenObject | undefined {
+  if (apiGroup(object) !== 'admissionregistration.k8s.io') return undefined;
+  const identity = identityOf(object, null);
+  const first = byName.get(identity) ?? object;
+  byName.set(identity, first);
+  return same(first.raw.spec, object.raw.spec) ? undefined : first;
+}
+
 function add(object: WrittenObject, list: keyof WrittenManifests, state: State): void {
-  const identity = JSON.stringify([apiGroup(object), object.kind, object.namespace, object.name]);
-  const first = state.byName.get(identity);
+  const identity = identityOf(object, object.namespace);
+  const first = state.byName.get(identity) ?? conflictingPolicy(object, state);
   if (first !== undefined && object.name !== '') {
     const name = `${object.kind} ${object.namespace}/${object.name}`;
     const diagnostic = findings.duplicateObject(name, first.at('metadata', 'name'), object.at('metadata', 'name'));

@@ -41,6 +41,16 @@ describe('GuardPolicies', () => {
     },
   );
 
+  test('a binding of the same name and another spec is an error, whatever its namespace', () => {
+    const binding = sharedPolicies().find(({ kind }) => kind.endsWith('Binding'));
+    const readWith = (spec: object) => {
+      const copy = { ...binding, metadata: { ...binding.metadata, namespace: 'other' }, spec };
+      return read(textOf([...sharedPolicies(), copy]));
+    };
+    expect(readWith(binding.spec).diagnostics).toEqual([]);
+    expect(() => readWith({ ...binding.spec, validationActions: ['Warn'] })).toThrow('was already defined');
+  });
+
   test('does not count for another app', () => {
     appWith(true);
     expect(() => guarded('shop', { guards: { order: true } })).toThrow(/no GuardPolicies.*installedPolicies: true/);
