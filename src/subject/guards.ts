@@ -11,7 +11,7 @@ import {
   PROTECTION_LABEL,
   RELEASE_ANNOTATION,
 } from '../manifest/guards/names';
-import { claimPatternsOf } from '../manifest/guards/objects';
+import { claimPatternsOf, takesSeveralPods } from '../manifest/guards/objects';
 import {
   bindsBudgets,
   bindsOrderGuard,
@@ -46,12 +46,6 @@ export const hasBudgetPolicy = (set: WrittenObject, { others }: Manifests, clust
   cluster.holdsBudgets ?? bindsBudgets(others, set);
 
 export const hasAdmissionPolicies = ({ version }: Kubernetes): boolean => versionIn(version)!.minor >= GUARDS_SINCE;
-
-/** The controller would delete several pods in one sync, and the order guard sees the status from before that sync. */
-export function takesSeveralPods({ object: { spec } }: ManifestObject<StatefulSet>): boolean {
-  const { type, rollingUpdate } = spec.updateStrategy;
-  return type === 'Recreate' || (rollingUpdate?.maxUnavailable ?? 1) !== 1;
-}
 
 /** The markers of a namespace for which the API server refuses deletions. */
 export const enforcedMarkers = ({ others }: Manifests, namespace: string, cluster: Cluster): WrittenObject[] =>
@@ -105,7 +99,7 @@ export function guardsOf(
     if (labelsOf(set.raw)[ORDER_GUARD_LABEL] !== 'true') return 'off';
     if (!hasAdmissionPolicies(kubernetes)) return 'unavailable';
     if (!cluster.hasGuardPolicies && !bindsOrderGuard(manifests.others, set)) return 'no policies';
-    return takesSeveralPods(set) ? 'unsuitable' : 'on';
+    return takesSeveralPods(set.object.spec.updateStrategy) ? 'unsuitable' : 'on';
   }
 
   function deletionProtection(): GuardState {

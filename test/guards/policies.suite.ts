@@ -3,7 +3,7 @@ import { Yaml } from 'cdk8s';
 import { edited, MESSAGE_EDITS, type PolicyEdit, REJECTED_EDITS } from './edits';
 import { BOTH, guarded, namespaceObject, sharedPolicies, textOf } from './program';
 import { GUARD_RELEASES, releasedGuards } from './releases';
-import { addNode, Stage, startBench } from './stage';
+import { RELOAD, addNode, Stage, startBench } from './stage';
 import { programsOf } from '../../conformance/refuter/programs';
 import { ClaimRetention, StatefulWorkloadProps } from '../../src';
 import { affectedBy } from '../../src/plan/report';
@@ -42,8 +42,6 @@ const underNewName = (object: any): object => ({ ...object, metadata: { name: `$
 
 const IN_ORDER = [{ pod: 'db-2' }, { pod: 'db-1' }, { pod: 'db-0' }];
 const NOT_READY = pattern`${ORDER_GUARD_WAITS}`;
-/** The API server compiles changed policies once in a second. */
-const RELOAD = 3;
 
 const errorOf = (request: Promise<unknown>): Promise<string> =>
   request.then(

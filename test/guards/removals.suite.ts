@@ -1,6 +1,6 @@
 /** Goal: under the guards, each way to delete, replace or renumber works, or `plan` stops it, or `diagnose` prints the way out. */
-import { BOTH, database, guarded, namespaceObject, sharedPolicies, textOf } from './program';
-import { Stage, startBench } from './stage';
+import { BOTH, database, guarded, sharedPolicies, textOf } from './program';
+import { deploy, RELOAD, startBench } from './stage';
 import { ClaimRetention } from '../../src';
 import { affectedBy } from '../../src/plan/report';
 import { Bench, isReady } from '../cluster-bench/bench';
@@ -8,9 +8,6 @@ import { diagnosisOfText } from '../diagnose/live';
 import { snippets } from '../docs/manual';
 import { pause } from '../nodes/processes';
 import { planOf } from '../plan/manifests';
-
-/** The API server compiles changed policies once in a second. */
-const RELOAD = 3;
 
 const [REPLACE, FORCE, FORCE_ALL, DELETE_ALL, APPLY] = [
   ...snippets('how-to/guard-a-database', 'inline', 'kubectl replace'),
@@ -25,13 +22,6 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(() => bench.end());
 
-async function deploy(namespace: string, objects = database(namespace)): Promise<Stage> {
-  const stage = new Stage(bench, namespace);
-  await bench.apply(textOf([namespaceObject(namespace), ...objects]));
-  await Promise.all([stage.settled(), pause(RELOAD)]);
-  return stage;
-}
-
 const outputOf = (commands: string, input = ''): Promise<string> => bench.type(`${commands} || true`, input);
 
 test.concurrent.each([
@@ -43,7 +33,7 @@ test.concurrent.each([
 ])(
   'after "%s", `diagnose` names the database, and an apply brings it back with its volumes',
   async (name, command) => {
-    const stage = await deploy(name);
+    const stage = await deploy(bench, name);
     const [manifests, volumes] = [textOf(database(name)), await bench.volumes(name)];
     await outputOf(command, manifests);
     await stage.until('the pods are gone', () => stage.pod(0) === undefined && !stage.pod(1) && !stage.pod(2));
@@ -58,7 +48,7 @@ test.concurrent.each([
 );
 
 test.concurrent('the error of a forced replacement has a diagnosis too', async () => {
-  await deploy('pasted');
+  await deploy(bench, 'pasted');
   const error = await outputOf('kubectl replace --force -f -', textOf(database('pasted')));
   expect(diagnosisOfText(error).workloads).toMatchObject([{ name: 'db-deletion-protection', state: 'STUCK' }]);
 }, 200_000);
@@ -74,7 +64,7 @@ test.concurrent.each([
 ])(
   '"%s" works for the StatefulSet',
   async (name, command) => {
-    const stage = await deploy(name);
+    const stage = await deploy(bench, name);
     const volumes = await bench.volumes(name);
     await bench.type(command, textOf(database(name).filter(({ kind }) => kind === 'StatefulSet')));
     await stage.settled();
@@ -86,7 +76,7 @@ test.concurrent.each([
 );
 
 test.concurrent('a foreground deletion that waits for protection which has stayed behind ends, and keeps the data', async () => {
-  const stage = await deploy('owned');
+  const stage = await deploy(bench, 'owned');
   const volumes = await bench.volumes('owned');
   const persistentVolumeClaimRetentionPolicy = { whenDeleted: ClaimRetention.DELETE };
   await bench.apply(textOf(database('owned', { persistentVolumeClaimRetentionPolicy })));
@@ -118,7 +108,7 @@ test.concurrent.each([
     const [old, next] = [0, 2].map((at) =>
       guarded(name, { ordinalsStart: row[at] as number, replicas: row[at + 1] as number, guards: BOTH }),
     );
-    const stage = await deploy(name, old);
+    const stage = await deploy(bench, name, old);
     const consequences = affectedBy(planOf(textOf(old), textOf(next))).flatMap((each) => each.consequences);
     expect(consequences.some(({ rule, fails }) => rule === 'guards' && fails)).toBe(hangs);
     await bench.apply(textOf(next));
@@ -127,7 +117,10 @@ test.concurrent.each([
       const wanted = Array.from({ length: row[3] }, (_, index) => row[2] + index);
       await stage.until('the new pods are ready', () => wanted.every((at) => stage.pod(at) && isReady(stage.pod(at))));
       await pause(RELOAD);
-      expect(await stage.followDiagnosis()).toBe('STUCK');
+      // Some rows take the way out that `plan` prints, and the others that of `diagnose`.
+      const printed = consequences.flatMap(({ details }) => details.flatMap(({ commands = [] }) => commands));
+      if (row[0] === 4) expect(await stage.followDiagnosis()).toBe('STUCK');
+      else await bench.type(printed.join('\n'));
     }
     await stage.settled();
     await stage.until('the surplus pods are gone', () => stage.size === row[3]);

@@ -1,6 +1,7 @@
 /** The StatefulSet `db` of one namespace on a real control plane, with a record of the controller's deletions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { database, namespaceObject, textOf } from './program';
 import type { Diagnosis } from '../../src/diagnose';
 import type { Gates } from '../../src/kubernetes/gates';
 import { Bench, Distribution, isReady } from '../cluster-bench/bench';
@@ -28,6 +29,17 @@ export async function startBench(distribution: Distribution = {}, gates: Gates =
 
 export const addNode = (bench: Bench, name: string): Promise<void> =>
   bench.nodes.add(name, { 'topology.kubernetes.io/zone': 'zone-a' }, { cpu: '64', memory: '64Gi', pods: '500' });
+
+/** The API server compiles changed policies once in a second. */
+export const RELOAD = 3;
+
+/** Returns when the pods are ready, and the guards are in force. */
+export async function deploy(bench: Bench, namespace: string, objects = database(namespace)): Promise<Stage> {
+  const stage = new Stage(bench, namespace);
+  await bench.apply(textOf([namespaceObject(namespace), ...objects]));
+  await Promise.all([stage.settled(), pause(RELOAD)]);
+  return stage;
+}
 
 export interface Deletion {
   readonly pod: string;

@@ -2,9 +2,9 @@
  * Goal: with the defaults of a database, a guarded update goes on as soon as its pod is back, and takes turns with a
  * drain. Neither waits for the other without an end or a printed way out.
  */
-import { database, guarded, namespaceObject, sharedPolicies, textOf } from './program';
+import { guarded, sharedPolicies, textOf } from './program';
 import { releasedGuards } from './releases';
-import { addNode, Stage, startBench } from './stage';
+import { deploy, RELOAD, addNode, Stage, startBench } from './stage';
 import { programsOf } from '../../conformance/refuter/programs';
 import { RECENT } from '../../src/diagnose/live/clock';
 import type { Gates } from '../../src/kubernetes/gates';
@@ -24,17 +24,8 @@ const DISTRIBUTIONS: { title: string; version?: string; gates: Gates }[] = [
 const REFUSALS = 18;
 const ROUNDS = Number(process.env.ROUNDS ?? 4);
 const RACERS = 3;
-/** The API server compiles changed policies once in a second. */
-const RELOAD = 3;
 
 const serving = (stage: Stage): number => [0, 1, 2].filter((at) => stage.pod(at) && isReady(stage.pod(at))).length;
-
-async function deploy(bench: Bench, namespace: string, objects = database(namespace)): Promise<Stage> {
-  const stage = new Stage(bench, namespace);
-  await bench.apply(textOf([namespaceObject(namespace), ...objects]));
-  await Promise.all([stage.settled(), pause(RELOAD)]);
-  return stage;
-}
 
 /** An update begins, and then a drain of db-0 tries again and again. Returns the fewest ready pods. */
 async function race(stage: Stage): Promise<number> {

@@ -4,12 +4,10 @@ import { ownPolicies } from '../guards/releases';
 import { Tools } from './tools';
 import { application, applierOf, type Manifest, merged, yamlOf } from './versions';
 import { guarded, sharedPolicies } from '../guards/program';
-import { Stage, startBench } from '../guards/stage';
+import { RELOAD, Stage, startBench } from '../guards/stage';
 import { ORDER_GUARD_WAITS, pattern } from '../messages';
 import { pause } from '../nodes/processes';
 
-/** The API server compiles changed policies once in a second. */
-const RELOAD = 3;
 const POLICY_KINDS = 'validatingadmissionpolicies,validatingadmissionpolicybindings';
 
 let tools: Tools;

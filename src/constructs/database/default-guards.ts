@@ -6,14 +6,13 @@ import { beforeSynthesis, whenFound } from '../render/late-objects';
 import { keepFromPruning } from '../render/kept';
 import { renderedWithoutEdits } from '../render/phases';
 import { isDisposable } from '../tasks/founding-record';
-import { addDefaultGuards, allowUnlisting, dropDefaultProtection, type Guard } from '../workload/guards';
+import { addDefaultGuards, allowUnlisting, deletesClaims, dropDefaultProtection, type Guard } from '../workload/guards';
 import type { StatefulWorkload } from '../workload/stateful-workload';
 
 export function guardDatabase(workload: StatefulWorkload, props: StatefulDatabaseProps): void {
   const { order, deletionProtection } = props.guards ?? {};
   const needsData = !(props.mayStartEmpty ?? isDisposable(props, props.backups !== undefined));
-  const keepsClaims =
-    !props.claim?._isEphemeral && !Object.values(props.persistentVolumeClaimRetentionPolicy ?? {}).includes('Delete');
+  const keepsClaims = !props.claim?._isEphemeral && !deletesClaims(props);
   const unasked: Guard[] = [];
   if (needsData && order === undefined) unasked.push('order');
   if (needsData && keepsClaims && deletionProtection === undefined) unasked.push('deletionProtection');

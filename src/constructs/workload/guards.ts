@@ -11,7 +11,7 @@ import {
   PROTECTED_CLAIMS,
   UNLIST_ANNOTATION,
 } from '../../manifest/guards/names';
-import { claimPatternsOf, markerWaveOf, protectionMarker } from '../../manifest/guards/objects';
+import { claimPatternsOf, markerWaveOf, protectionMarker, takesSeveralPods } from '../../manifest/guards/objects';
 import { meant } from '../../manifest/nearest';
 import * as kplus from '../kplus';
 import { editRendered, renderedWithoutEdits } from '../render/phases';
@@ -68,9 +68,7 @@ export function addDefaultGuards(workload: kplus.Workload, guards: readonly Guar
   defaultGuards.set(set, unasked);
   if (unasked.has('deletionProtection')) addMarker(workload, set);
   editRendered(set, 'complete', ({ metadata, spec }) => {
-    const { type, rollingUpdate } = spec.updateStrategy ?? {};
-    const takesSeveralPods = type === 'Recreate' || (rollingUpdate?.maxUnavailable ?? 1) !== 1;
-    const written = [...unasked].filter((each) => each !== 'order' || !takesSeveralPods);
+    const written = [...unasked].filter((each) => each !== 'order' || !takesSeveralPods(spec.updateStrategy));
     if (written.includes('order')) metadata.labels = { ...metadata.labels, [ORDER_GUARD_LABEL]: 'true' };
     if (written.length > 0) metadata.annotations = { ...metadata.annotations, [DEFAULT_GUARDS]: written.join(' ') };
   });
@@ -132,18 +130,21 @@ function addMarker(scope: Construct, set: ApiObject): void {
 }
 
 function requireOneAtATime(workload: kplus.Workload, { updateStrategy }: StatefulWorkloadProps): void {
-  const isRecreate = updateStrategy?.type === 'Recreate';
-  if (!isRecreate && (updateStrategy?.options.maxUnavailable?.value ?? 1) === 1) return;
+  const { type, options } = updateStrategy ?? {};
+  if (!takesSeveralPods({ type, rollingUpdate: { maxUnavailable: options?.maxUnavailable?.value } })) return;
   refuse(
     workload,
-    `there is guards.order, and updateStrategy has ${isRecreate ? 'the type Recreate' : 'another maxUnavailable than 1'}`,
+    `there is guards.order, and updateStrategy has ${type === 'Recreate' ? 'the type Recreate' : 'another maxUnavailable than 1'}`,
     'the controller would delete several pods at once, before the guard sees the first of them stop',
     'Leave updateStrategy out, or guards.order',
   );
 }
 
+export const deletesClaims = (props: Pick<StatefulWorkloadProps, 'persistentVolumeClaimRetentionPolicy'>): boolean =>
+  Object.values(props.persistentVolumeClaimRetentionPolicy ?? {}).includes('Delete');
+
 function requireRetention(workload: kplus.Workload, props: StatefulWorkloadProps): void {
-  if (!Object.values(props.persistentVolumeClaimRetentionPolicy ?? {}).includes('Delete')) return;
+  if (!deletesClaims(props)) return;
   refuse(
     workload,
     'there is deletionProtection, and persistentVolumeClaimRetentionPolicy deletes PVCs',

@@ -87,6 +87,15 @@ export const claimPatternsOf = (set: JsonObject): string[] => [
   ...claimNames(podSpec(set)),
 ];
 
+interface UpdateStrategy {
+  readonly type?: string;
+  readonly rollingUpdate?: { readonly maxUnavailable?: number | string };
+}
+
+/** The controller would delete several pods in one sync, and the order guard sees the status from before that sync. */
+export const takesSeveralPods = ({ type, rollingUpdate }: UpdateStrategy = {}): boolean =>
+  type === 'Recreate' || (rollingUpdate?.maxUnavailable ?? 1) !== 1;
+
 export const markerNameOf = (set: string): string => `${set}-deletion-protection`;
 
 /** No pod uses this ServiceAccount, and it has no permissions. */

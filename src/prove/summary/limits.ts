@@ -10,7 +10,8 @@ import type { Cell, RefutedCell, Statement, Topic } from '../report';
 import { PAUSES } from '../../images/started';
 import { isOwnConstruct } from '../../subject/construct-words';
 import { ownEngineOf } from '../../subject/database';
-import { hasAdmissionPolicies, isByDefault, takesSeveralPods } from '../../subject/guards';
+import { takesSeveralPods } from '../../manifest/guards/objects';
+import { hasAdmissionPolicies, isByDefault } from '../../subject/guards';
 
 /** The change during which a guarantee breaks. */
 export type Occasion = 'update' | 'scale-down' | 'drain';
@@ -144,7 +145,8 @@ function measuredPause(
 /** The order guard removes the limits about pods that are down, where it can be used. */
 function byGuard(subject: Subject, occasion: Occasion | undefined): Pick<Statement, 'removedBy'> {
   if (occasion === 'scale-down' && orderGuardIn(subject.problem).orderGuardYields) return {};
-  if (!hasAdmissionPolicies(subject.kubernetes) || takesSeveralPods(subject.manifest)) return {};
+  if (!hasAdmissionPolicies(subject.kubernetes) || takesSeveralPods(subject.manifest.object.spec.updateStrategy))
+    return {};
   if (subject.guards.order === 'no policies' && isByDefault(subject.manifest, 'order'))
     return { removedBy: 'GuardPolicies, once for the cluster' };
   if (subject.guards.order !== 'off') return {};

@@ -3,7 +3,7 @@ import { protectionFindings, strayMarkers } from './protection';
 import { misspeltRequests } from './spelling';
 import { GUARDS_SINCE } from '../../../manifest/guards/names';
 import type { Subject } from '../../../subject';
-import { takesSeveralPods } from '../../../subject/guards';
+import { takesSeveralPods } from '../../../manifest/guards/objects';
 import type { StaticRule } from '../rule';
 import { type GuardFinding, ORDER_GUARD, PROTECTION, stateOf, titleOf } from './finding';
 
@@ -36,7 +36,11 @@ const unavailable = (subject: Subject): GuardFinding[] =>
   }));
 
 function severalAtOnce(subject: Subject): GuardFinding[] {
-  if (['off', 'unavailable'].includes(stateOf(subject, 'order')) || !takesSeveralPods(subject.manifest)) return [];
+  if (
+    ['off', 'unavailable'].includes(stateOf(subject, 'order')) ||
+    !takesSeveralPods(subject.manifest.object.spec.updateStrategy)
+  )
+    return [];
   return [
     {
       severity: 'error',

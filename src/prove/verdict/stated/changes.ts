@@ -10,7 +10,8 @@ import { type Subject, subjectOf } from '../../../subject';
 import { inConstructWords, isOwnConstruct } from '../../../subject/construct-words';
 import { isDatabase, ownEngineOf } from '../../../subject/database';
 import { helperPods } from '../../../subject/pod-groups';
-import { hasAdmissionPolicies, takesSeveralPods } from '../../../subject/guards';
+import { takesSeveralPods } from '../../../manifest/guards/objects';
+import { hasAdmissionPolicies } from '../../../subject/guards';
 import { quorumOf } from '../../../subject/readiness';
 import { mostEvicted } from '../../question/fewer';
 import { ON_LIVE_SET } from '../../question/guarantees/boot';
@@ -82,7 +83,7 @@ function replicasChange(subject: Subject, count: number): ManifestChange {
 const OFFERS: { readonly [name in ChangeName]: Offer } = {
   rolling: ({ problem, manifest }) =>
     when(
-      problem.onDelete || takesSeveralPods(manifest),
+      problem.onDelete || takesSeveralPods(manifest.object.spec.updateStrategy),
       'updateStrategy',
       'use the updateStrategy RollingUpdate, without maxUnavailable',
       inSpec(manifest, { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: null } } }),
