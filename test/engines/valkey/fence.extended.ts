@@ -18,7 +18,9 @@ view_of() { :; }
 secret=old required_password=old
 read_password() { echo "$secret"; }
 use_password() { used=$1; }
-query_views() { [ "\${used:-old}" = "$required_password" ] && for each in $(seq "$votes"); do echo "3 db-0 master $each"; done; }
+first=0
+first_epoch() { echo "$first"; }
+query_all_views() { [ "\${used:-old}" = "$required_password" ] && for each in $(seq "$votes"); do echo "3 db-0 master $each"; done; }
 send_command() {
   [ "$answers" = yes ] || return
   if [ "$#" -gt 2 ]; then [ "$takes" = yes ] && echo "$6" > setting && echo OK; return; fi
@@ -51,6 +53,10 @@ test('it opens when a replica is back, and the Sentinels have agreed without a b
     settingsAfter(['lags= votes=1', 9], ['lags=0', 9], ['votes=2', 3], ['votes=1', 1], ['votes=2', 3], [':', 1]),
   ).toBe('closed closed closed closed closed 1');
   expect(settingsAfter(['lags=', 9], ['lags=0', 1])).toBe('closed 1');
+});
+
+test('Sentinels that have not heard of its history open it only if all of them agree', () => {
+  expect(settingsAfter(['first=1000000 lags= votes=2', 1], ['lags=0', 9], ['votes=3', 4])).toBe('closed closed 1');
 });
 
 test('a primary that was paused is fenced, although its replicas look recent', () => {

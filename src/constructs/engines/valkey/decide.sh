@@ -40,17 +40,22 @@ decide_rejoin() {
     }'
 }
 
-# decide_confirmation ME VIEWS SERVERS, for a primary behind its fence. A majority has to name it, and must not be about
-# to miss it. A view of the same epoch that names another server is wrong only if it counts that server as down.
+# decide_confirmation ME VIEWS SERVERS FIRST_EPOCH, for a primary behind its fence. A majority has to name it, and must
+# not be about to miss it. A view of the same epoch that names another server is wrong only if it counts that server as
+# down.
+#
+# Sentinels can elect a server of this history before they have heard its epoch. Their views count only if no Sentinel
+# is left that could overrule them.
 decide_confirmation() {
-  echo "$2" | awk -v me="$1" -v servers="$3" '
+  echo "$2" | awk -v me="$1" -v servers="$3" -v first_epoch="$4" '
     NF < 3 { next }
+    $1 + 0 < first_epoch + 0 { if ($2 == me && $3 == "master") earlier++; next }
     !views++ { epoch = $1 }
     $2 != me { if ($1 == epoch && $3 !~ /s_down/) is_contested = 1; next }
     $1 == epoch { is_latest = 1 }
     $3 ~ /failover_in_progress|o_down/ { is_contested = 1 }
     $3 !~ /s_down/ && ($3 !~ /silent/ || $3 ~ /patient/) { votes++ }
-    END { print (is_latest && !is_contested && 2 * votes > servers + 0 ? "confirmed" : "wait") }'
+    END { print (earlier == servers + 0 || (is_latest && !is_contested && 2 * votes > servers + 0) ? "confirmed" : "wait") }'
 }
 
 # decide_fence ROLE MIN_REPLICAS MAX_LAG FOLLOWERS SILENCE IS_NEW IS_CLOSED MAY_OPEN. SILENCE is the time since the server

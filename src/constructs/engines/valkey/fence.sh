@@ -8,7 +8,7 @@
 # repeated, also when Sentinel has closed its connection, and a value that an administrator sets stays.
 #
 # Uses the variables consent, me, replicas_file and unconfirmed, and the functions decide_confirmation, decide_fence,
-# query_views, query_writes, read_password, refuse, use_password and view_of.
+# first_epoch, query_all_views, query_writes, read_password, refuse, use_password and view_of.
 
 fence_height=1000000
 # In seconds: how long a promoted server may wait for its first replica, how long the Sentinels have to agree, because
@@ -31,8 +31,8 @@ follow_scale() {
 is_confirmed() {
   asked=$(date +%s)
   # A Sentinel that has started after a change of the password knows only the new one.
-  views=$(use_password "$(read_password)"; query_views "$(view_of 127.0.0.1)")
-  decision=$(decide_confirmation "$me" "$views" "$(cat "$replicas_file")")
+  views=$(use_password "$(read_password)"; query_all_views "$(view_of 127.0.0.1)")
+  decision=$(decide_confirmation "$me" "$views" "$(cat "$replicas_file")" "$(first_epoch)")
   if [ "$decision" != confirmed ]; then agreed_since=; return 1; fi
   agreed_since=${agreed_since:-$asked}
   [ "$((asked - agreed_since))" -ge "$confirmation_time" ]

@@ -25,11 +25,13 @@ view_of() {
     }'
 }
 
-# query_views OWN_VIEW prints all views but those of an earlier history, the highest epoch first.
-query_views() {
+# query_all_views OWN_VIEW prints the views, the highest epoch first.
+query_all_views() {
   { echo "$1"; for each in $(other_hosts); do view_of "$each"; done; } | grep " $DATABASE-[0-9]*\.$SERVICE " |
-    awk -v first="$(first_epoch)" '$1 + 0 >= first + 0' | sort -s -k 1,1rn
+    sort -s -k 1,1rn
 }
+# query_views OWN_VIEW leaves out those of an earlier history.
+query_views() { query_all_views "$1" | awk -v first="$(first_epoch)" '$1 + 0 >= first + 0'; }
 
 # state_of HOST prints a state of start.sh, or `silent`. A fenced server follows no pod, and counts as eligible.
 state_of() {
