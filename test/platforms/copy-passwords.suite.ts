@@ -148,6 +148,23 @@ test("the pooler's Secret has the declared logins, and nothing else", async () =
   expect(api.get('db-pooler-logins')).toEqual({ 'login.shop': 'of shop', 'user.login.shop': 'shop' });
 });
 
+test('it records the logins of a removed role, also earlier ones, and takes no damaged file for a removal', async () => {
+  const declare = async (...logins: string[]): Promise<string> => {
+    write('accounts/declared', logins.map((each) => `login\t${each.replace(' ', '\t')}\tkey\n`).join(''));
+    await sleeps(12);
+    return api.get('db-accounts')['known-logins'].replaceAll('\t', ' ').replaceAll('\n', ', ');
+  };
+  await start();
+  await until(isReady);
+  const all = 'declared clerk clerk, declared clerk_v2 clerk, declared shop shop';
+  expect(await declare('shop shop', 'clerk clerk', 'clerk_v2 clerk')).toBe(all);
+  expect(await declare('shop shop', 'clerk clerk')).toBe(all);
+  expect(await declare('shop shop')).toBe('declared shop shop, removed clerk clerk, removed clerk_v2 clerk');
+  expect(await declare('shop shop', 'clerk clerk')).toBe(all);
+  write('accounts/sources', '');
+  expect(await declare()).toBe(all);
+});
+
 test('at rest it makes no request, and it copies a new password, also after its watches have ended', async () => {
   await start();
   await until(() => api.requests.filter((request) => request.startsWith('watch')).length === 6);

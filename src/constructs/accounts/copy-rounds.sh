@@ -3,6 +3,8 @@
 # Uses the variables SECRET, tab and token_folder, and the functions api, clear_refusal, encode, random_password,
 # read_copies, read_secret, read_source, refuse, text_field, url_encode, value_of and write_secret.
 
+#include known-logins.sh
+
 copy_passwords() {
   : > /logins/read
   copies=$(read_copies "$SECRET")
@@ -21,7 +23,8 @@ copy_passwords() {
   done < /accounts/sources
   # Each change of this Secret makes the servers apply the accounts. That repairs a login which was changed by hand.
   if [ -s /logins/refused-at ]; then changes=$(printf '%s\n' "$changes" "refused-at $(encode < /logins/refused-at)"); fi
-  write_secret "$SECRET" "$copies" "$changes" "$copies"
+  known=$(update_known_logins "$(value_of "$copies" known-logins | base64 -d)")
+  write_secret "$SECRET" "$copies" "$changes" "$(text_field known-logins "$known")" "$copies"
   is_refused=$pending
   # The pooler has to forget a revoked login, so its Secret keeps no other keys.
   if [ -n "${POOLER_SECRET:-}" ]; then
@@ -74,7 +77,7 @@ while true; do
     watch_secrets "$names" >> /logins/events 2>&1 &
     copied='' watched=$names age=0
   fi
-  present=$(cat /logins/events /logins/refused-at /accounts/sources "$token_folder"/login.* 2> /dev/null | cksum)
+  present=$(cat /logins/events /logins/refused-at /accounts/sources /accounts/declared "$token_folder"/login.* 2> /dev/null | cksum)
   if [ "$present" != "$copied" ]; then
     # In the background, so that `set -e` holds within it.
     copy_passwords &

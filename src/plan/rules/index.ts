@@ -37,6 +37,7 @@ import { pooledClient } from './database/pooler';
 import { harmfulFirstParameters, harmfulParameters, weakerPersistence } from './servers/harmful-parameters';
 import { changedParameters } from './servers/parameters';
 import { logins } from './database/logins';
+import { removedRoles } from './database/removed-roles';
 import { newPasswords, rotations } from './database/rotations';
 import { unencryptedClients } from './database/unencrypted-clients';
 import { waitingCommits } from './database/waiting-commits';
@@ -140,6 +141,7 @@ const RULES: readonly Rule[] = [
   unencryptedClients,
   collation,
   logins,
+  removedRoles,
   rotations,
   newPasswords,
   ownMembers,

@@ -11,6 +11,8 @@ export interface Login {
   /** Whether it is the highest version, which `connect` gives to workloads. */
   readonly isCurrent: boolean;
   readonly secret?: string;
+  /** The user's Secret that has its password. */
+  readonly source?: { readonly name: string; readonly key: string };
   /** The Secrets of `addConnectionSecret` that have its password. */
   readonly connectionSecrets: readonly string[];
 }
@@ -30,7 +32,12 @@ export function readRows(
 }
 
 export function readLogins(set: Pods, manifests: Manifests): Login[] {
-  const secrets = new Map(readRows(set, manifests, 'sources').map(([key, secret]) => [key, secret]));
+  const secrets = new Map(
+    readRows(set, manifests, 'sources').map(([login, secret, , , name, key]) => [
+      login,
+      { secret, ...(name !== undefined && { source: { name, key } }) },
+    ]),
+  );
   const rows = readRows(set, manifests, 'declared').filter((row) => row[0] === 'login' && row.length > 3);
   const connections = readRows(set, manifests, 'connection-secrets');
   const current = new Map(rows.map(([, user, role]) => [role, user]));
@@ -39,7 +46,7 @@ export function readLogins(set: Pods, manifests: Manifests): Login[] {
     role,
     version: user === role ? 1 : Number(user.slice(`${role}_v`.length)),
     isCurrent: current.get(role) === user,
-    secret: secrets.get(key),
+    ...secrets.get(key),
     connectionSecrets: connections.filter((row) => row[1] === user).map(([name]) => name),
   }));
 }

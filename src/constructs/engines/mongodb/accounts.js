@@ -6,8 +6,15 @@
 #include administrator.js
 const admin = connectAsAdministrator(process.env.LOCAL);
 const read = path => (fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : undefined);
-const lines = (read('/accounts/declared') ?? '').split('\n').map(line => line.split('\t'));
-const declared = kind => lines.filter(([first]) => first === kind).map(fields => fields.slice(1));
+const rowsOf = path => {
+  const lines = (read(path) ?? '').split('\n').map(line => line.split('\t'));
+  return kind => lines.filter(([first]) => first === kind).map(fields => fields.slice(1));
+};
+const declared = rowsOf('/accounts/declared');
+// See locked_users in toolkit/logins/declared.sh.
+const removed = rowsOf('/accounts/known-logins')('removed').filter(
+  ([user]) => fs.existsSync('/accounts/declared') && !declared('login').some(([login]) => login === user),
+);
 
 // A password that works stays: a new salt would fail the logins that are under way.
 function setPassword(user, pwd) {
@@ -57,7 +64,7 @@ for (const [user, role, key] of declared('login')) {
   });
 }
 // MongoDB cannot lock a user, so it gets a password that nobody knows.
-for (const [user] of declared('revoked')) {
+for (const [user] of [...declared('revoked'), ...removed]) {
   attempt(user, () => {
     if (admin.getUser(user)) admin.updateUser(user, { pwd: require('crypto').randomBytes(24).toString('hex') });
   });

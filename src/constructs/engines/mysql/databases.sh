@@ -85,7 +85,7 @@ done < <(declared login)
 
 while IFS=$tab read -r user; do
   sql "The user $user" "ALTER USER IF EXISTS $(text "$user")@'%' ACCOUNT LOCK"
-done < <(declared revoked)
+done < <(locked_users)
 
 if [ "$failed" = 0 ]; then echo 'The accounts are as declared.'; fi
 exit "$failed"

@@ -41,7 +41,7 @@ apply_users() {
   latest=$(read_password) wanted_rules=$(acl_rules)
   answers=$({
     changed_rules "${applied_rules:-}" "$wanted_rules" | sed 's/^/acl setuser /'
-    declared revoked | sed 's/.*/acl setuser & off resetpass/'
+    locked_users | sed 's/.*/acl setuser & off resetpass/'
     if [ "${latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
     echo 'acl whoami'
   } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')

@@ -25,9 +25,9 @@ load_declared_entries() {
 
 apply_declared_entries() {
   load_declared_entries
-  if [ "$DATABASES" = 0 ]; then return 0; fi
+  if [ "$DATABASES" = 0 ] && [ -z "$(locked_users)" ]; then return 0; fi
   apply_entries || return
-  while IFS=$tab read -r user; do revoke_login < /dev/null || return; done < <(declared revoked)
+  while IFS=$tab read -r user; do revoke_login < /dev/null || return; done < <(locked_users)
 }
 
 keep_entries_applied() { watch_accounts true apply_declared_entries; }

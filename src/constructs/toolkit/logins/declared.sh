@@ -18,3 +18,12 @@
 
 tab=$(printf '\t')
 declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+
+# Prints each user that must not log in: a revoked version of a password, or a login of a removed role. The record of
+# accounts/known-logins.sh can be older than the declarations, so a declared login wins.
+locked_users() {
+  declared revoked
+  if [ ! -e /accounts/declared ] || [ ! -e /accounts/known-logins ]; then return 0; fi
+  awk -F "$tab" '$1 == "login" { is_declared[$2] = 1 } $1 == "removed" && !($2 in is_declared) { print $2 }' \
+    /accounts/declared /accounts/known-logins
+}

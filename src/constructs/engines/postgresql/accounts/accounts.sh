@@ -77,6 +77,10 @@ WHERE rolname = 'pg_use_reserved_connections' \gexec
 SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
 \endif
 SQL
+  sql -v "locked=$(locked_users)" <<'SQL'
+SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname) FROM pg_roles
+WHERE rolcanlogin AND rolname = ANY (string_to_array(:'locked', E'\n')) \gexec
+SQL
   if [ ! -e /accounts/roles.sql ]; then return; fi
   if [ -n "$(declared restore)" ]; then
     case $(restore_state) in data | restored*) ;; *) echo 'The declared roles wait for the restore.'; return ;; esac

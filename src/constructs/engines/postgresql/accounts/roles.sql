@@ -41,9 +41,6 @@ DO $do$ DECLARE each record; BEGIN
   END; END LOOP;
 END $do$;
 
-SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
-FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec
-
 -- Only template0 may be copied with another locale.
 SELECT concat(format('CREATE DATABASE %I OWNER %I', f[2], f[3]), (
   SELECT format(' TEMPLATE template0 %s %L', CASE f[3] WHEN 'icu' THEN 'LOCALE_PROVIDER icu ICU_LOCALE' ELSE 'LOCALE' END, f[4])
