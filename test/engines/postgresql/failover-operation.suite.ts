@@ -36,6 +36,19 @@ test('without its volume and the store, the first server copies the others inste
   });
 });
 
+test('running servers create their lost ConfigMaps again, and may create no other', async () => {
+  await database.start();
+  const labelled = 'configmap -l cdk8s-stateful/cluster=shop';
+  await survivesWithPatroni(database, 'all ConfigMaps of Patroni are deleted', async () => {
+    await cluster.type(`kubectl delete ${labelled}`);
+    const names = async () => await cluster.type(`kubectl get ${labelled} -o name`);
+    await cluster.until('they are back', async () => /config\n.*leader\n.*sync\n/s.test(await names()));
+  });
+  const { namespace, name } = JSON.parse(await cluster.type('kubectl get serviceaccount shop -o json')).metadata;
+  const create = `kubectl create configmap other --as system:serviceaccount:${namespace}:${name} 2>&1 || true`;
+  expect(await cluster.type(create)).toContain('forbidden');
+});
+
 test('a database whose claims were all deleted begins anew with the command in its log', async () => {
   database.keep({ props: { replicas: 2, mayStartEmpty: true } });
   await database.start();

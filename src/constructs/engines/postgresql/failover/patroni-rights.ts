@@ -12,8 +12,10 @@ const RBAC = 'rbac.authorization.k8s.io';
 /**
  * Gives the pods the rights that Patroni needs, with the user's ServiceAccount or one of their own. They can change
  * only their own pods and ConfigMaps. Kubernetes cannot restrict the other verbs to names.
+ *
+ * @param hasOwnPatroni whether the user's image has Patroni, which may then start without run-patroni.py
  */
-export function allowPatroni(workload: StatefulWorkload, replicas: number): void {
+export function allowPatroni(workload: StatefulWorkload, replicas: number, hasOwnPatroni: boolean): void {
   const metadata = metadataFor(workload, workload.name);
   const account = ensureServiceAccount(workload);
   // An empty list of names would allow all.
@@ -21,10 +23,10 @@ export function allowPatroni(workload: StatefulWorkload, replicas: number): void
   const rules = [
     { resources: ['pods'], verbs: ['list', 'watch'] },
     { resources: ['pods'], verbs: ['patch'], resourceNames: pods },
-    { resources: ['configmaps'], verbs: ['list', 'watch', 'create'] },
+    { resources: ['configmaps'], verbs: ['list', 'watch', ...(hasOwnPatroni ? ['create'] : [])] },
     {
       resources: ['configmaps'],
-      verbs: ['get', 'patch'],
+      verbs: ['get', 'create', 'patch'],
       resourceNames: STORE.map((key) => `${workload.name}-${key}`),
     },
     // For strict-mode.py.

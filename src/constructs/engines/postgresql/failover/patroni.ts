@@ -152,7 +152,7 @@ export class Patroni extends Postgresql {
     const mounts = continuous?.addCopy(this.options, common) ?? [];
     requireParameters(workload, Object.keys(this.options.parameters ?? {}));
     warnOfSpellings(workload, this.options, SHARED_PARAMETERS);
-    allowPatroni(workload, request.replicas);
+    allowPatroni(workload, request.replicas, failover.image !== undefined);
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
     // See follow-primary.py.

@@ -1,7 +1,8 @@
-# Runs Patroni with four additions. After a failed start of the server, the error of the next attempt is kept for
+# Runs Patroni with five additions. After a failed start of the server, the error of the next attempt is kept for
 # watch-member.sh. Its sessions get the options in the variable OWN_SESSION, so that no parameter of the
-# user fails its queries. In strict mode, only the standby that Patroni has chosen confirms a commit. And a primary that
-# cannot renew its lock closes its watch of the ConfigMaps.
+# user fails its queries. In strict mode, only the standby that Patroni has chosen confirms a commit. It creates its
+# ConfigMaps in a way that a Role can limit to their names. And a primary that cannot renew its lock closes its watch of
+# the ConfigMaps.
 #
 # An open watch outlives its token and its Role. Patroni would see its own lock expire there, and fail its readiness
 # although `failsafe_mode` keeps it the primary: load_cluster_from_dcs in patroni/ha.py. Without the watch, it acts as
@@ -13,7 +14,7 @@ from pathlib import Path
 try:
     from patroni import psycopg
     from patroni.__main__ import main
-    from patroni.dcs.kubernetes import Kubernetes, KubernetesError
+    from patroni.dcs.kubernetes import Kubernetes, KubernetesError, k8s_client
     from patroni.ha import Ha
     from patroni.postgresql.config import ConfigWriter
 except ImportError:
@@ -29,6 +30,26 @@ def update_leader_or_close_watch(self, *args, **options):
         with contextlib.suppress(AttributeError):
             self._kinds.kill_stream()
         raise
+
+# Kubernetes checks the name of a new object only for a server-side apply. That would also change an existing object, so
+# it creates an empty one, and only one member wins the conditional patch with the content.
+def create_by_apply(self, namespace, body, **options):
+    name, exists = body.metadata.name, k8s_client.rest.ApiException(409, 'Conflict')
+    try:
+        self.read_namespaced_config_map(name, namespace, **options)
+    except k8s_client.rest.ApiException as error:
+        if error.status != 404:
+            raise
+    else:
+        raise exists
+    empty = {'apiVersion': 'v1', 'kind': 'ConfigMap', 'metadata': {'name': name, 'labels': body.metadata.labels}}
+    path, headers = f'{namespace}/configmaps/{name}?fieldManager=Patroni', {'Content-Type': 'application/apply-patch+yaml'}
+    created = self._api_client.call_api('PATCH', path, headers, empty, **options).metadata
+    # A webhook can add annotations of its own.
+    if any('/' not in key for key in created.annotations or {}):
+        raise exists
+    content = {'metadata': {'annotations': body.metadata.annotations, 'resourceVersion': created.resource_version}}
+    return self.patch_namespaced_config_map(name, namespace, content, **options)
 
 connect = psycopg.connect
 
@@ -84,6 +105,7 @@ def keep_error_of_start():
         os.dup2(reader.stdin.fileno(), 2)
 
 psycopg.connect = connect_with_own_session
+k8s_client.CoreV1Api.create_namespaced_config_map = create_by_apply
 Kubernetes.update_leader = update_leader_or_close_watch
 ConfigWriter.write_param, Ha.watch = write_param_without_star, watch_or_hurry
 # multiprocessing imports this file again.
