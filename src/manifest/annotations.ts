@@ -138,3 +138,6 @@ export const CONTINUOUS_BACKUPS_ANNOTATION = 'cdk8s-stateful/continuous-backups'
 
 /** The continuous backups from which empty servers restore: `place=`, and if set `history=` and `time=`. */
 export const CONTINUOUS_SOURCE_ANNOTATION = 'cdk8s-stateful/continuous-source';
+
+/** The end of the name of a Secret whose certificate the database issues itself. */
+export const ISSUED_SUFFIX = '-issued-certificate';

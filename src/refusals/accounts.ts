@@ -23,6 +23,34 @@ export const ACCOUNT_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Write another name in `addConnectionSecret`, or delete that Secret.' }],
   },
   {
+    id: 'ca-unusable',
+    problem:
+      'The Secret $CA_SECRET is lost, or has no CA with its key. The servers keep their certificate, and it is not renewed.',
+    steps: [
+      { text: 'Restore the Secret from your copy.' },
+      {
+        text: 'Without a copy, begin with a new CA, and go on as the manual says under "Replace the CA":',
+        command:
+          'kubectl create secret generic $CA_SECRET --from-literal=replacement=trust --dry-run=client -o yaml | kubectl apply --server-side --force-conflicts -f -',
+      },
+    ],
+  },
+  {
+    id: 'ca-step-unknown',
+    problem: 'The key replacement of the Secret $CA_SECRET names no step. No certificate changes.',
+    steps: [{ text: 'Write trust, sign or finish there. To keep the present CA, write done.' }],
+  },
+  {
+    id: 'certificate-not-issued',
+    problem: 'OpenSSL cannot issue the certificate of the Secret $CERTIFICATE_SECRET: $reason',
+    steps: [{ text: 'Write only host names in `dnsNames`, and an image with OpenSSL 3 in `accounts.opensslImage`.' }],
+  },
+  {
+    id: 'openssl-not-copied',
+    problem: 'This image lacks openssl or glibc, so the database gets no certificate.',
+    steps: [{ text: 'Leave `accounts.opensslImage` out, or name a mirror of its default.' }],
+  },
+  {
     id: 'migration-not-current',
     problem: 'The applied manifests do not have the Job $JOB. It runs only if its commit is applied again.',
     steps: [{ text: 'If it was reverted or replaced, delete it:', command: 'kubectl delete job $JOB' }],

@@ -40,7 +40,7 @@ const CAUSES = {
   'the files of another workload, of whose PVC plan warns': 'other-data mysql-other-data valkey-snapshot-only',
   'a subscriber, or a statement of an administrator':
     'slot-behind slot-lost parameter-overridden session-blocks login-refused writes-refused',
-  'the content of a Secret': 'certificate-unusable',
+  'the content of a Secret': 'certificate-unusable ca-unusable ca-step-unknown',
   'an earlier merge': 'failover-upgrade-taken-back migration-not-current',
   'the data or the backups': `upgrade-failed failover-upgrade-failed restore-target-has-data backup-missing backup-damaged
     backup-histories-differ backup-not-restorable archive-no-base-backup archive-histories-differ archive-incomplete
@@ -53,7 +53,7 @@ const CAUSES = {
   'the source of an import':
     'import-file-unusable import-url-unusable import-databases-differ import-obstacles import-failed',
   'the content of an image or a Secret':
-    'patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken entry-missing',
+    'openssl-not-copied certificate-not-issued patroni-not-copied kafka-password password-missing secret-name-taken connection-secret-taken entry-missing',
   'the storage, or the data that fill it': `growth-class growth-quota growth-refused growth-at-limit growth-not-resized
     growth-not-measured growth-without-limit growth-infeasible`,
   'the nodes or the API server': `pod-without-zone node-not-read node-without-zone record-not-written secret-not-read

@@ -13,7 +13,8 @@ import { Edit } from '../fixture/example';
 import { Target } from '../fixture/fixture';
 
 const WITH_ROLE: Edit = {
-  declare: (servers) => servers.addDatabase('my_shop', { user: 'clerk', credentials: Credentials.fromSecretName('login') }),
+  declare: (servers) =>
+    servers.addDatabase('my_shop', { user: 'clerk', credentials: Credentials.fromSecretName('login') }),
 };
 const WITHOUT_ROLE: Edit = { declare: () => {} };
 
@@ -38,7 +39,12 @@ test.each<[string, Target, string[], string]>([
   ['MongoDB', MONGODB, ['db.kept.insertOne({})', 'db.getCollectionNames()'].map(mongosh), 'kept'],
   ['Valkey', VALKEY, ['set key kept', 'get key'].map(valkey), 'kept'],
   ['Kafka', KAFKA, ['--create --if-not-exists --topic my_shop.kept', '--list'].map(topics), 'kept'],
-  ['RabbitMQ', RABBITMQ, ['set_policy -p my_shop kept ^a \'{"expires":1}\'', 'list_policies -p my_shop'].map(rabbitmq), 'kept'],
+  [
+    'RabbitMQ',
+    RABBITMQ,
+    ['set_policy -p my_shop kept ^a \'{"expires":1}\'', 'list_policies -p my_shop'].map(rabbitmq),
+    'kept',
+  ],
 ])('%s', (_, target, [write, read], word) =>
   withDatabase(target, { ...ONE_SERVER, ...WITH_ROLE }, async (database) => {
     const { cluster, runs } = database;

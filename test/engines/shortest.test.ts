@@ -1,4 +1,4 @@
-/** Goal: a program with only an engine, replicas and storage is safe, for each engine that needs no certificate. */
+/** Goal: a program with only an engine, replicas and storage is safe, for each engine. */
 import { Chart, Size, Testing } from 'cdk8s';
 import { loadAll } from 'js-yaml';
 import { ENGINES } from '.';
@@ -7,9 +7,7 @@ import { proofOf } from '../../examples/proof';
 import { StatefulDatabase } from '../../src';
 import { warningsOf } from '../constructs/warnings';
 
-const NEED_CERTIFICATES = ['elasticsearch', 'opensearch'];
-
-const PROGRAMS = ENGINES.filter(({ name }) => !NEED_CERTIFICATES.includes(name)).map((descriptor) => {
+const PROGRAMS = ENGINES.map((descriptor) => {
   const app = Testing.app();
   const chart = new Chart(app, 'shop');
   new StatefulDatabase(chart, 'db', { engine: engineOf(descriptor), replicas: 3, storage: Size.gibibytes(10) });

@@ -67,7 +67,8 @@ test.each<[string, string, (shop: present.LogicalDatabase) => unknown]>([
   [
     'own',
     'word',
-    (shop) => shop.addReader('reader', { credentials: present.Credentials.fromSecretName('own', { password: 'word' }) }),
+    (shop) =>
+      shop.addReader('reader', { credentials: present.Credentials.fromSecretName('own', { password: 'word' }) }),
   ],
 ])('a workload that reads the Secret %s uses the role', (name, key, declare) => {
   const [before, after] = [true, false].map((hasRole) =>

@@ -44,6 +44,11 @@ export class SecretsApi {
     this.store({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, data: mapValues(data, btoa) });
   }
 
+  public delete(name: string): void {
+    this.secrets.delete(name);
+    this.endWatches();
+  }
+
   public endWatches(): void {
     for (const { response } of this.watches.splice(0)) response.end();
   }

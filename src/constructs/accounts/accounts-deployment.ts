@@ -12,6 +12,7 @@ import {
   sources,
   userPasswords,
 } from './declarations';
+import { createIssuer, Issuer } from './issuer';
 import * as kplus from '../kplus';
 import { AccountSupport } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
@@ -49,6 +50,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
   private readonly accountName: string;
   private readonly ownMetadata: Metadata;
   private readonly token: kplus.VolumeMount;
+  private readonly issuer?: Issuer;
   private filesOfEngine: AccountSupport['files'];
 
   constructor(
@@ -75,6 +77,10 @@ export class AccountsDeployment extends kplus.AbstractPod {
     ];
     const token = projectedVolume(this, 'Token', 'token', () => [...SHORT_TOKEN_SOURCES, ...userPasswords(accounts)]);
     this.token = { path: DEFAULT_TOKEN_FOLDER, volume: token, readOnly: true };
+    if (accounts.issuesCertificate) {
+      this.issuer = createIssuer(this, accounts.setName, props.accounts);
+      this.addInitContainer(this.completed(this.issuer.copier));
+    }
     this.addCopier();
     // Two pods could generate two passwords for the same role.
     const strategy = { type: 'Recreate' };
@@ -132,7 +138,9 @@ export class AccountsDeployment extends kplus.AbstractPod {
     };
     const volumeMounts = [this.token];
     if (authority) {
-      const secret = { name: authority.secretName, items: [{ key: authority.key, path: 'ca.crt' }] };
+      const items = [{ key: authority.key, path: 'ca.crt' }];
+      // This pod has to start before it can write its own certificate.
+      const secret = { name: authority.secretName, items, ...(this.issuer && { optional: true }) };
       const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => [{ secret }]);
       volumeMounts.push({ path: CA_FOLDER, volume, readOnly: true });
       variables.CA_FILE = `${CA_FOLDER}/ca.crt`;
@@ -156,8 +164,9 @@ export class AccountsDeployment extends kplus.AbstractPod {
         SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),
         LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
         POOLER_SECRET: Lazy.any({ produce: () => (accounts.hasPooler ? poolerSecretName(accounts.setName) : '') }),
+        ...this.issuer?.variables,
       }),
-      volumeMounts: [this.token],
+      volumeMounts: [this.token, ...(this.issuer?.mounts ?? [])],
       readiness: kplus.Probe.fromCommand(['sh', '-c', script('shared/passwords-ready.sh')], {
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(5),
@@ -168,8 +177,12 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   private add(container: kplus.ContainerProps): void {
     const volumeMounts = [...this.mounts, ...(container.volumeMounts ?? [])];
-    const whole = { ...container, volumeMounts, resources: SMALL, securityContext: UNPRIVILEGED };
-    this.addContainer(withoutStatelessDefaults(whole, this.securityContext.ensureNonRoot));
+    this.addContainer(this.completed({ ...container, volumeMounts }));
+  }
+
+  private completed(container: kplus.ContainerProps): kplus.ContainerProps {
+    const whole = { ...container, resources: SMALL, securityContext: UNPRIVILEGED };
+    return withoutStatelessDefaults(whole, this.securityContext.ensureNonRoot);
   }
 
   private files(): { [name: string]: string } {
@@ -180,6 +193,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
       sources: sources(accounts),
     };
     if (accounts.connections.secrets.length > 0) files['connection-secrets'] = connectionSecrets(accounts);
+    if (this.issuer) files['certificate-names'] = accounts.certificateNames.map((name) => `${name}\n`).join('');
     const keys = connectionKeys(accounts);
     if (keys) files['connection-keys'] = keys;
     if (accounts.sharedLogins.all.length > 0) files['shared-logins'] = sharedLogins(accounts);
@@ -202,6 +216,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const logins = loginsOf(this.accounts);
     const generated = credentials?.isGenerated ? [credentials.secretName] : [];
     const written = [copiesSecretName(this.accounts), ...generated, ...logins.map(({ secretName }) => secretName)];
+    written.push(...(this.issuer?.secretNames ?? []));
     if (hasPooler) written.push(poolerSecretName(setName));
     const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
     for (const { name } of connections.secrets) {

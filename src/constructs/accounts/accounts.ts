@@ -22,7 +22,7 @@ import * as kplus from '../kplus';
 import { AccountSupport, SqlRunner } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
 import { DatabaseRequest } from '../model/contract/request-and-tasks';
-import { ACCOUNTS_ROLE, accountsName } from '../model/names';
+import { ACCOUNTS_ROLE, accountsName, issuedCertificateName } from '../model/names';
 import { Access, LogicalDatabaseOptions, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
 import { BoundSecret, Credentials } from '../model/options/credentials';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
@@ -42,6 +42,7 @@ export class Accounts extends Construct implements Declarations {
   public readonly roles: DatabaseRole[] = [];
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
+  public readonly issuesCertificate: boolean;
   public hasRestore = false;
   public readonly migrators = new Set<DatabaseRole>();
   public readonly currentJobs: ApiObject[] = [];
@@ -59,9 +60,12 @@ export class Accounts extends Construct implements Declarations {
     private readonly workload: StatefulWorkload,
     private readonly props: StatefulDatabaseProps,
     private readonly pods: DatabasePods,
+    public readonly certificateNames: readonly string[],
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
+    const isIssued = props.tlsSecretName === issuedCertificateName(workload.name);
+    this.issuesCertificate = isIssued && asBuiltIn(props.engine)?.issuesCertificate === true;
     this.credentials = props.credentials && this.bind(props.credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
   }
@@ -90,7 +94,7 @@ export class Accounts extends Construct implements Declarations {
     this.hasRestore = request.restore ?? false;
     const engine = asBuiltIn(this.props.engine);
     if (!engine?.stepToAccounts?.(request)) this.support = engine?.accountSupport?.(workload, request);
-    if (this.credentials?.isGenerated) this.deploy();
+    if (this.credentials?.isGenerated || this.issuesCertificate) this.deploy();
     const secret = this.credentials?.secretName;
     if (secret && readsAtStart(workload, secret)) workload.metadata.addAnnotation(CREDENTIALS_ANNOTATION, secret);
     this.annotateDatabases();

@@ -6,8 +6,8 @@
 # /accounts/sources has a line for each password: KEY TARGET FIELD [USER [SOURCE SOURCE_FIELD]]. KEY is its key in the
 # Secret of the servers. TARGET is the Secret for its users, and has it in FIELD. SOURCE is the user's Secret.
 # Without a source, the first of these counts: the target, the copy for the servers, a new password. So one lost Secret
-# is restored from the other. Neither ever loses a key. The key known-logins of the Secret of the servers is no password:
-# see known-logins.sh.
+# is restored from the other. Neither ever loses a key. The keys known-logins and has-ca of the Secret of the servers are
+# no passwords: see known-logins.sh and issue-certificate.sh.
 #
 # /accounts/connection-secrets has a line for each Secret that also gets an address, if there is one:
 # NAME USER HOST PORT DATABASE URL_START URL_END. The password stands between the last two.

@@ -3,12 +3,18 @@
 # Uses the variables SECRET, tab and token_folder, and the functions api, clear_refusal, encode, random_password,
 # read_copies, read_secret, read_source, refuse, text_field, url_encode, value_of and write_secret.
 
+#include issue-certificate.sh
 #include known-logins.sh
 
 copy_passwords() {
   : > /logins/read
   copies=$(read_copies "$SECRET")
   changes='' logins='' pending=''
+  if [ -n "${CA_SECRET:-}" ]; then
+    # A CA that is lost together with its certificate must not count as a new database. Nor does it stop the passwords.
+    issue_certificate "$(value_of "$copies" has-ca)" &
+    if wait "$!"; then changes=$(text_field has-ca yes); else pending=yes; fi
+  fi
   while IFS=$tab read -r key target field user source source_field; do
     if [ -n "$source" ]; then data=$(read_source "$source" "$source_field" "$key"); else data=$(read_secret "$target"); fi
     value=$(value_of "$data" "${source_field:-$field}")
@@ -77,7 +83,10 @@ while true; do
     watch_secrets "$names" >> /logins/events 2>&1 &
     copied='' watched=$names age=0
   fi
-  present=$(cat /logins/events /logins/refused-at /accounts/sources /accounts/declared "$token_folder"/login.* 2> /dev/null | cksum)
+  present=$({
+    renewal_period
+    cat /logins/events /logins/refused-at /accounts/sources /accounts/declared /accounts/certificate-names "$token_folder"/login.*
+  } 2> /dev/null | cksum)
   if [ "$present" != "$copied" ]; then
     # In the background, so that `set -e` holds within it.
     copy_passwords &

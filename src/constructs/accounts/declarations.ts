@@ -28,6 +28,9 @@ export interface Declarations {
   readonly roles: readonly DatabaseRole[];
   /** The Secret with the passwords of the servers themselves. */
   readonly credentials?: BoundSecret;
+  /** Whether the Deployment issues the certificate of the servers, for these names. */
+  readonly issuesCertificate: boolean;
+  readonly certificateNames: readonly string[];
   readonly hasPooler: boolean;
   readonly hasRestore: boolean;
   /** Whether the roles of migrations give up a wait for a lock. */

@@ -45,7 +45,7 @@ read_source() {
 # Reads a Secret that gets the passwords of all roles. It fails for one of the user that has the same name.
 read_copies() {
   found=$(read_secret "$1") || return 1
-  if printf %s "$found" | grep -qvE '^((admin|login|user)\.|known-logins )' && ! grep -q 'cdk8s-stateful/passwords-of' /logins/answer; then
+  if printf %s "$found" | grep -qvE '^((admin|login|user)\.|known-logins |has-ca )' && ! grep -q 'cdk8s-stateful/passwords-of' /logins/answer; then
     secret=$1
     refuse secret-name-taken
     return 1

@@ -19,7 +19,7 @@ retry_period=3 refresh_period=60
 # Prints KEY BASE64 for each key of the copy.
 read_login() {
   api "secrets/$source" 2> /dev/null | object_data Secret | grep -E '^(username|password|password-urlencoded) ' || return
-  if [ -n "${CA_FILE:-}" ]; then echo "ca.crt $(base64 < "$CA_FILE" | tr -d '\n')"; fi
+  if [ -n "${CA_FILE:-}" ]; then [ -s "$CA_FILE" ] && echo "ca.crt $(base64 < "$CA_FILE" | tr -d '\n')"; fi
 }
 
 # Server-side apply changes nothing if the Secret has these data, and needs no right to read it. The path of `api`

@@ -103,9 +103,9 @@ function warnOfPolicy({ props, scope }: Servers, { externalTrafficPolicy, type }
 }
 
 /** At synthesis, because `addCertificate` comes later. */
-function warnOfCertificate({ scope, workload }: Servers, type: kplus.ServiceType): void {
+function warnOfCertificate({ scope, workload, accounts }: Servers, type: kplus.ServiceType): void {
   const validate = (): string[] => {
-    if (!hasCertificate(scope)) return [];
+    if (!hasCertificate(scope) && !accounts.issuesCertificate) return [];
     warn(
       scope,
       `a Service has the type ${type}, and no dnsNames`,

@@ -26,7 +26,7 @@ export class DatabaseState {
     refuseRemovedProperties(scope, props);
     warnOfMisspeltProperties(scope, props);
     this.options = { name: props.name ?? id.toLowerCase(), certificateNames };
-    this.parts = createParts(scope, completeProps(scope, props), this.options);
+    this.parts = createParts(scope, completeProps(scope, this.options.name, props), this.options);
     annotateProperties(this.parts.servers, props, this.calls);
     watchChildren(scope, () => (this.isInUse = true));
   }

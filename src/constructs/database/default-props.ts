@@ -2,15 +2,23 @@
 import { IConstruct } from 'constructs';
 import { asBuiltIn } from '../toolkit/base/built-in-engine';
 import { profileOf } from '../engines/profile-of';
+import { issuedCertificateName } from '../model/names';
 import { Claim } from '../model/options/claim';
 import { Credentials } from '../model/options/credentials';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { refuse } from '../validation/refuse';
 
-export function completeProps(where: IConstruct, written: StatefulDatabaseProps): StatefulDatabaseProps {
-  const props = withCacheProps(where, written);
+export function completeProps(where: IConstruct, name: string, written: StatefulDatabaseProps): StatefulDatabaseProps {
+  const props = withCertificate(name, withCacheProps(where, written));
   const needsGenerated = props.credentials === undefined && profileOf(props.engine).requiresCredentials;
   return needsGenerated ? extended(props, { credentials: Credentials.generated() }) : props;
+}
+
+function withCertificate(name: string, props: StatefulDatabaseProps): StatefulDatabaseProps {
+  const { engine, tlsSecretName, tlsSecretKeys } = props;
+  const needsIssued =
+    asBuiltIn(engine)?.issuesCertificate && tlsSecretName === undefined && tlsSecretKeys === undefined;
+  return needsIssued ? extended(props, { tlsSecretName: issuedCertificateName(name) }) : props;
 }
 
 function withCacheProps(where: IConstruct, props: StatefulDatabaseProps): StatefulDatabaseProps {

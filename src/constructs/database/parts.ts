@@ -53,7 +53,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const workload = createServerWorkload(scope, name, props);
   scope.node.defaultChild = workload;
   const pods = new DatabasePods(scope, workload, props);
-  const accounts = new Accounts(scope, workload, props, pods);
+  const accounts = new Accounts(scope, workload, props, pods, certificateNames);
   const request = createRequest(scope, props, accounts, model);
   addEngine(scope, workload, props, request);
 

@@ -117,8 +117,8 @@ export class StatefulDatabase extends Construct {
    */
   public addCertificate(options?: CertificateOptions): ApiObject {
     this.statefulDatabaseState.calls.set('addCertificate', options ?? {});
-    const { props, workload } = this.statefulDatabaseState.parts.servers;
-    if (props.tlsSecretName === undefined) {
+    const { props, workload, accounts } = this.statefulDatabaseState.parts.servers;
+    if (props.tlsSecretName === undefined || accounts.issuesCertificate) {
       const tlsSecretName = `${workload.name}-certificate`;
       this.statefulDatabaseState.turnOn('addCertificate', { tlsSecretName }, `tlsSecretName: '${tlsSecretName}'`);
     }

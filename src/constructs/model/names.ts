@@ -1,3 +1,4 @@
+import { ISSUED_SUFFIX } from '../../manifest/annotations';
 import { hashOfText } from '../render/names';
 import { StatefulWorkload } from '../workload/stateful-workload';
 
@@ -12,6 +13,10 @@ export const accountsName = (set: string): string => `${set}-${ACCOUNTS_ROLE}`;
 
 /** The name of the Secret with the users and passwords of the logins. It has no users or passwords of the servers. */
 export const poolerSecretName = (set: string): string => `${set}-pooler-logins`;
+
+/** The Secrets of the certificate that the accounts Deployment issues, and of its CA. cert-manager's have other names. */
+export const issuedCertificateName = (set: string): string => `${set}${ISSUED_SUFFIX}`;
+export const issuedAuthorityName = (set: string): string => `${set}-issued-ca`;
 
 /** A name of a role or database as a part of the name of an object. Different names give different results. */
 export function slugOf(name: string): string {

@@ -28,6 +28,7 @@ export interface Servers {
   readonly accounts: {
     readonly isDeployed: boolean;
     readonly hasPooler: boolean;
+    readonly issuesCertificate: boolean;
     readonly databases: readonly OwnedDatabase[];
     readonly currentJobs: ApiObject[];
     servePooler(): void;

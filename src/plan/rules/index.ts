@@ -17,7 +17,7 @@ import { newRestrictions } from './programs/restrictions';
 import { storageSettings } from './programs/storage-settings';
 import { bitnamiImage } from './servers/bitnami-image';
 import { brokenGuarantees } from './pods/broken-guarantees';
-import { certificates } from './database/certificates';
+import { certificates, otherAuthority } from './database/certificates';
 import { collation } from './servers/collation';
 import { claimPolicy, dataLoss } from './claims/retention-policy';
 import { dataPlace } from './servers/data-place';
@@ -138,6 +138,7 @@ const RULES: readonly Rule[] = [
   engineSettings,
   lastingSettings,
   certificates,
+  otherAuthority,
   unencryptedClients,
   collation,
   logins,

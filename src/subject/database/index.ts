@@ -104,5 +104,11 @@ export const isDatabase = (set: Workload): boolean => databaseOf(set) !== undefi
 
 export const ownEngineOf = (set: Workload): string | undefined => databaseOf(set)?.engine;
 
+/** Whether the database issues its certificate itself, with a CA that no other certificate has. */
+export const hasIssuedCertificate = ({ manifest }: Workload): boolean =>
+  (podSpec(manifest.raw).volumes ?? []).some(
+    ({ name, secret }) => name === keys.CERTIFICATES_VOLUME && secret?.secretName?.endsWith(keys.ISSUED_SUFFIX),
+  );
+
 export const hasCertificate = ({ manifest }: Workload): boolean =>
   (podSpec(manifest.raw).volumes ?? []).some(({ name }) => name === keys.CERTIFICATES_VOLUME);

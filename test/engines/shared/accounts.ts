@@ -198,7 +198,10 @@ export function testAccounts(target: Target, application: Application, own: OwnT
   test('a deleted Secret comes back as it was', () =>
     undisturbed(database, async () => {
       for (const names of [['shop-credentials', 'shop-login-shop.v2'], ['shop-accounts']]) {
-        const inUse = () => JSON.stringify(names.map((name) => ({ ...secret(name), 'login.shop': undefined, 'known-logins': undefined })));
+        const inUse = () =>
+          JSON.stringify(
+            names.map((name) => ({ ...secret(name), 'login.shop': undefined, 'known-logins': undefined })),
+          );
         const before = inUse();
         database.cluster.kubectl(['delete', 'secret', ...names]);
         await database.cluster.until(`${names.join(' and ')} are back`, () => inUse() === before);

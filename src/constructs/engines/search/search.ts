@@ -141,6 +141,7 @@ export class Search extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean;
+  public readonly issuesCertificate: boolean;
   public readonly supportsZones: boolean = true;
 
   private readonly officialImage: OfficialImage;
@@ -155,6 +156,8 @@ export class Search extends BuiltInEngine {
     this.applicationName = product.name.toLowerCase();
     this.image = `${product.image}:${options.version}`;
     this.reloadsCertificates = isAtLeast(options.version, product.reload.since);
+    // Nothing would restart an earlier release for a renewal.
+    this.issuesCertificate = this.reloadsCertificates && this.profile.requiresCredentials;
     this.officialImage = officialImage(product.image);
     this.securityContext = this.officialImage.securityContext;
   }

@@ -103,6 +103,14 @@ export interface AccountsOptions {
   readonly image?: string;
 
   /**
+   * An image with glibc and OpenSSL 3, if the database issues its own certificate. An init container copies `openssl`
+   * out of it.
+   *
+   * @default 'docker.io/library/haproxy:3.2'
+   */
+  readonly opensslImage?: string;
+
+  /**
    * The nodes that its pod may run on.
    *
    * @default - the nodes that the servers may run on

@@ -22,6 +22,9 @@ export abstract class BuiltInEngine extends DatabaseEngine {
   /** Whether the settings let the servers drop any data. */
   public readonly isCache: boolean = false;
 
+  /** Whether the database issues a certificate for itself, unless the program names one. */
+  public readonly issuesCertificate: boolean = false;
+
   /** The entries of the option `databases`, for an engine whose servers create them when they start. */
   public readonly databases?: readonly ApplicationDatabase[];
 

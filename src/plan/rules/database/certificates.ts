@@ -1,12 +1,12 @@
-/** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections, or none. */
+/** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections or none, or have another CA. */
 import { addsServers, stepsWithoutMixing } from './own-members';
 import { databaseFacts, switchesCertificates } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import type { Consequence } from '../../report';
-import { detail } from '../details';
+import { breaks, detail } from '../details';
 import { ruleFor } from '../rule';
 import { lastingSettings } from '../servers/lasting-settings';
-import { hasCertificate } from '../../../subject/database';
+import { hasCertificate, hasIssuedCertificate } from '../../../subject/database';
 
 const UNTIL_THE_PRIMARY: Consequence = {
   rule: 'certificates',
@@ -22,6 +22,25 @@ const FOR_CLIENTS: Consequence = {
   ...UNTIL_THE_PRIMARY,
   details: [detail('clients', 'once the primary has its certificate, only those with encryption can connect')],
 };
+
+/** The servers of the two revisions would have certificates of different CAs. */
+export const otherAuthority = ruleFor(['updated'], (change) => {
+  const { before, after } = change;
+  const isSwitched = hasIssuedCertificate(before) !== hasIssuedCertificate(after);
+  if (!isSwitched || switchesCertificates(change) || before.replicas === 0) return undefined;
+  return breaks('certificates', [
+    detail('clients', 'the servers get a certificate of another CA, which running clients do not trust'),
+    ...(mixesRevisions(change)
+      ? [detail('members', 'old and new servers refuse each other, so the rollout stops'), stepsWithoutMixing(change)]
+      : []),
+    detail(
+      'to keep',
+      hasIssuedCertificate(after)
+        ? 'leave addCertificate or tlsSecretName in the program'
+        : 'write neither addCertificate nor tlsSecretName',
+    ),
+  ]);
+});
 
 export const certificates = ruleFor(['updated'], (change) => {
   if (!switchesCertificates(change)) return undefined;

@@ -19,7 +19,12 @@ function remembersLogins(helpers: readonly PodGroup[], manifests: Manifests): bo
   if (accounts === undefined) return false;
   return configReferences(accounts.spec).some(({ kind, name }) => {
     const config = configNamed(manifests, accounts.written.namespace, kind, name);
-    return config !== undefined && valuesOf(config).values().some((text) => text.includes('update_known_logins'));
+    return (
+      config !== undefined &&
+      valuesOf(config)
+        .values()
+        .some((text) => text.includes('update_known_logins'))
+    );
   });
 }
 
@@ -35,7 +40,8 @@ function holdersOf({ secret, connectionSecrets, source }: Login, kept: readonly 
   const names = [...(secret === undefined ? [] : [secret]), ...connectionSecrets];
   const copies = readRows(change.before, surroundings.before, 'shared-logins').filter(([from]) => names.includes(from));
   // The user's Secret can have the password of several roles.
-  const isOwnSource = source && !kept.some((each) => each.source?.name === source.name && each.source.key === source.key);
+  const isOwnSource =
+    source && !kept.some((each) => each.source?.name === source.name && each.source.key === source.key);
   // A connection Secret can go on with another role, but running pods keep the values that they have read.
   return [
     ...names.map((name) => ({ namespace, name })),

@@ -6,15 +6,9 @@
 
 set -eu
 #include ../../../scripts/library/refuse.sh
+#include ../../../toolkit/images/copy-program.sh
 if ! program=$(command -v pgbackrest); then refuse pgbackrest-not-copied; exit 1; fi
-# The container may run again in the same pod.
-rm -rf "${copy_folder:?}"/*
-mkdir "$copy_folder/bin" "$copy_folder/system"
-listing=$(LD_TRACE_LOADED_OBJECTS=1 "$program")
-echo "$listing" | sed -n 's|.* => \(/[^ ]*\) .*|\1|p' | while read -r library; do cp -L "$library" "$copy_folder/system"; done
-cp -L "$program" "$copy_folder/system"
-# A process has the name of the file that it starts from.
-cp -L "$(echo "$listing" | sed -n 's|^[[:space:]]*\(/[^ ]*\) .*|\1|p')" "$copy_folder/pgbackrest"
+copy_program "$program"
 for roots in /etc/pki/tls/certs/ca-bundle.crt /etc/ssl/certs/ca-certificates.crt; do
   if [ -s "$roots" ]; then cp -fL "$roots" "$copy_folder/ca.crt"; fi
 done

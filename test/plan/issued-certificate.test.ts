@@ -1,0 +1,67 @@
+/** Goal: a certificate that the database issues needs nothing from the user, and no merge changes its CA unnoticed. */
+import { Chart, Size, Testing, Yaml } from 'cdk8s';
+import { planOf } from './manifests';
+import { proofOf } from '../../examples/proof';
+import { Credentials, Engine, Guarantee, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { planText } from '../../src/report/plan/text';
+import { deployment } from '../connections/clients';
+
+type Program = (servers: StatefulDatabase, chart: Chart) => unknown;
+const databases = [{ name: 'shop', credentialsSecretName: 'application' }];
+
+function objectsOf(props: Partial<StatefulDatabaseProps> = {}, program?: Program): any[] {
+  const app = Testing.app();
+  const chart = new Chart(app, 'shop', { namespace: 'shop' });
+  const engine = Engine.opensearch({ version: '3.4.0' });
+  const servers = new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(1),
+    clients: [],
+    ...props,
+  });
+  program?.(servers, chart);
+  return app.charts.flatMap((each) => each.toJson());
+}
+
+const answer = (before: any[], after: any[]): string =>
+  planText(planOf(Yaml.stringify(...before), Yaml.stringify(...after))).replace(/\s+/g, ' ');
+const issues = (objects: any[]): boolean => JSON.stringify(objects).includes('db-issued-ca');
+
+test('it starts from nothing', () => {
+  const text = Yaml.stringify(...objectsOf({}, (servers) => servers.require(Guarantee.startsFromNothing())));
+  expect(proofOf([{ path: 'shop.yaml', text }]).exitCode).toBe(0);
+});
+
+test.each<[string, any[]]>([
+  ['a Secret of the user', objectsOf({ tlsSecretName: 'own' })],
+  ['cert-manager', objectsOf({}, (servers) => servers.addCertificate())],
+])('with %s nothing is issued, and plan stops the change in both directions', (_, other) => {
+  const issued = objectsOf();
+  expect([issues(issued), issues(other)]).toEqual([true, false]);
+  expect(answer(other, issued)).toMatch(/another CA.*the rollout stops.*leave addCertificate or tlsSecretName.*Exit 1/);
+  expect(answer(issued, other)).toMatch(/another CA.*the rollout stops.*Exit 1/);
+});
+
+test('a release that loads no renewal still needs a certificate of the user', () => {
+  expect(() => objectsOf({ engine: Engine.opensearch({ version: '2.18.0' }) })).toThrow('has no certificate');
+});
+
+test("the user's passwords need no other Secret either", () => {
+  expect(issues(objectsOf({ credentials: Credentials.fromSecretName('own') }))).toBe(true);
+});
+
+test('a client in another namespace adds its name, restarts no server, and does not keep the issuer from starting', () => {
+  const props = { engine: Engine.opensearch({ version: '3.4.0', databases }) };
+  const connected = objectsOf(props, (servers, chart) =>
+    servers.database('shop').connect(deployment(new Chart(chart.node.root, 'other', { namespace: 'other' }), 'api')),
+  );
+  const ofAccounts = (kind: string) =>
+    connected.find((each) => each.kind === kind && each.metadata.name === 'db-accounts');
+  expect(ofAccounts('ConfigMap').data['certificate-names']).toContain('db-client.shop.svc\n');
+  const sources = ofAccounts('Deployment').spec.template.spec.volumes.flatMap(
+    (each: any) => each.projected?.sources ?? [],
+  );
+  expect(sources.find(({ secret }: any) => secret?.name === 'db-issued-certificate').secret.optional).toBe(true);
+  expect(answer(objectsOf(props), connected)).toMatch(/^(?!.*ROLLS db ).*Exit 0/);
+});
