@@ -1,5 +1,6 @@
 /** Goal: no merge removes a role with which pods still log in, or leaves a removed role its login unnoticed. */
 import { ApiObject, Chart, Size, Testing, Yaml } from 'cdk8s';
+import { loadAll } from 'js-yaml';
 import { planOf } from './manifests';
 import * as present from '../../src';
 import { planText } from '../../src/report/plan/text';
@@ -75,6 +76,34 @@ test.each<[string, string, (shop: present.LogicalDatabase) => unknown]>([
     manifests(withOwner((shop, chart) => [hasRole && declare(shop), deployment(chart, 'reports', reading(name, key))])),
   );
   expect(answer(before, after)).toMatch(IN_USE);
+});
+
+test.each([
+  ['batch/v1', 'Job'],
+  ['argoproj.io/v1alpha1', 'Rollout'],
+])('so does one of %s %s that the same merge adds', (apiVersion, kind) => {
+  const containers = [{ name: 'main', image: 'reports:1', env: reading('db-login-reader', 'password') }];
+  const spec = { template: { spec: { containers, restartPolicy: 'Never' } } };
+  const after = manifests(
+    withOwner((_, chart) => new ApiObject(chart, 'reports', { apiVersion, kind, metadata: { name: 'reports' }, spec })),
+  );
+  expect(answer(UNUSED, after)).toMatch(new RegExp(`the pods of ${kind} reports still use.*Exit 1`));
+});
+
+test('servers that stop lock the role at their next start, and running ones need the pod for accounts', () => {
+  expect(answer(UNUSED, manifests(withOwner(), { replicas: 0 }))).toContain(
+    'the removed role reader can no longer log in',
+  );
+  const stopped = (text: string): string =>
+    Yaml.stringify(
+      ...(loadAll(text) as any[]).map((each) =>
+        each.kind === 'Deployment' && each.metadata.name === 'db-accounts'
+          ? { ...each, spec: { ...each.spec, replicas: 0 } }
+          : each,
+      ),
+    );
+  expect(answer(stopped(UNUSED), stopped(WITHOUT))).toMatch(/may still log in.*which has no pod.*Exit 1/);
+  expect(answer(stopped(UNUSED), WITHOUT)).toMatch(LOCKED);
 });
 
 test("another key of the user's Secret is no use of the role", () => {

@@ -1,30 +1,27 @@
 /** A role leaves the program, and the servers lock its logins. */
-import { writtenHelpers } from './dumps';
 import { kindAndName, type Manifests, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { type Login, readLogins, readRows } from '../../../subject/database/accounts';
 import { configReferences, isKeyRead } from '../../../subject/names/references';
 import { configNamed, valuesOf } from '../../../subject/names/configs';
-import { helperPods, type PodGroup } from '../../../subject/pod-groups';
+import type { Subject } from '../../../subject';
+import { helperPods, helperTemplates, type PodTemplate } from '../../../subject/pod-groups';
 import { unique } from '../../../manifest/grouped';
 import { findResult } from '../../apply/neighbours';
 import type { Edit } from '../../changes/own-database';
-import type { Consequence, Detail } from '../../report';
+import type { Consequence } from '../../report';
 import { breaks, detail, listed } from '../details';
 import { ruleFor } from '../rule';
 
-/** Whether the accounts Deployment runs constructs/accounts/known-logins.sh. That of releases up to 1.7.0 does not. */
-function remembersLogins(helpers: readonly PodGroup[], manifests: Manifests): boolean {
-  const accounts = helpers.find(({ role }) => role === 'accounts');
+const accountsOf = (set: Subject, manifests: Manifests): PodTemplate | undefined =>
+  helperTemplates(set, manifests).find(({ role }) => role === 'accounts');
+
+/** Whether an accounts Deployment runs constructs/accounts/known-logins.sh. That of releases up to 1.7.0 does not. */
+function remembersLogins(accounts: PodTemplate | undefined, manifests: Manifests): boolean {
   if (accounts === undefined) return false;
-  return configReferences(accounts.spec).some(({ kind, name }) => {
+  return configReferences(accounts.rawSpec).some(({ kind, name }) => {
     const config = configNamed(manifests, accounts.written.namespace, kind, name);
-    return (
-      config !== undefined &&
-      valuesOf(config)
-        .values()
-        .some((text) => text.includes('update_known_logins'))
-    );
+    return config !== undefined && [...valuesOf(config).values()].some((text) => text.includes('update_known_logins'));
   });
 }
 
@@ -55,6 +52,9 @@ function reads({ raw }: WrittenObject, { name, key }: Holder): boolean {
   return key === undefined ? references.length > 0 : isKeyRead(key, references);
 }
 
+/** Argo Rollouts and OpenShift have kinds of their own. */
+const CLIENT_KINDS = [...WORKLOAD_KINDS, 'Rollout', 'DeploymentConfig'];
+
 /** The workloads with running pods that have the login, and those whose next pods get it. */
 function clientsOf(holder: Holder, change: Edit): string[] {
   const { live, results, pruned } = change.surroundings;
@@ -65,40 +65,48 @@ function clientsOf(holder: Holder, change: Edit): string[] {
     const applied = findResult(results, kind, namespace, name);
     return applied?.outcome !== 'left' || !pruned.isPruned(applied);
   }
-  const lasting = WORKLOAD_KINDS.filter((kind) => kind !== 'Job' && kind !== 'CronJob');
-  const scheduled = readers(live.after, ['CronJob']);
-  const titles = [...readers(live.before, lasting), ...readers(live.after, lasting), ...scheduled]
+  const lasting = CLIENT_KINDS.filter((kind) => kind !== 'Job' && kind !== 'CronJob');
+  const titles = [...readers(live.before, lasting), ...readers(live.after, CLIENT_KINDS)]
     .filter(stays)
     .map(kindAndName);
   return titles.filter((title) => holder.namespace !== change.namespace || !own.includes(title));
 }
 
 const helpersOf = ({ before, surroundings }: Edit): WrittenObject[] =>
-  helperPods(before, surroundings.before).map(({ written }) => written);
+  helperTemplates(before, surroundings.before).map(({ written }) => written);
 
-function describeOpenLogins(roles: string, hasRemembered: boolean, { name }: Edit): Detail[] {
-  const why = hasRemembered
-    ? `the servers learn of a removal from the Deployment ${name}-accounts, which goes too`
-    : 'the earlier release has not recorded which roles the program declares';
-  const instead = hasRemembered
-    ? 'lock the login on the servers yourself, and accept the change'
-    : 'update the library first, and remove the role in a later merge';
-  return [detail('login', `the removed role ${roles} may still log in, because ${why}`), detail('instead', instead)];
+/** Why the servers do not learn of a removal, and what to do instead. */
+function obstacleOf(change: Edit, accounts: PodTemplate | undefined, hasRemembered: boolean): string[] | undefined {
+  const { name, after, surroundings } = change;
+  const byHand = 'lock the login on the servers yourself, and accept the change';
+  const source = `the servers learn of a removal from the Deployment ${name}-accounts`;
+  if (accounts === undefined) return [`${source}, which goes too`, byHand];
+  if (!hasRemembered || !remembersLogins(accounts, surroundings.after))
+    return ['releases up to 1.7.0 record no roles', 'update the library first, and remove the role in a later merge'];
+  const runs = helperPods(after, surroundings.after).some(({ role, replicas }) => role === 'accounts' && replicas > 0);
+  return runs || after.replicas === 0 ? undefined : [`${source}, which has no pod`, 'give that Deployment one replica'];
 }
 
 export const removedRoles = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
-  const { before, after, surroundings } = change;
+  const { before, after, namespace, surroundings } = change;
   const logins = readLogins(before, surroundings.before);
   if (logins.length === 0) return undefined;
-  const helpers = writtenHelpers(change);
-  const hasRemembered = remembersLogins(helperPods(before, surroundings.before), surroundings.before);
-  const remembers = remembersLogins(helpers, surroundings.after);
-  // The declarations of a Deployment that has left the manifests can stay in the cluster.
-  const kept = helpers.some(({ role }) => role === 'accounts') ? readLogins(after, surroundings.after) : [];
+  // A Deployment that has left the manifests can stay in the cluster, with its declarations.
+  const present = accountsOf(after, surroundings.after);
+  const isWritten = findResult(surroundings.results, 'Deployment', namespace, present?.written.name ?? '')?.after;
+  const accounts = isWritten && present;
+  const kept = accounts ? readLogins(after, surroundings.after) : [];
   const removed = logins.filter(({ role, user }) => !kept.some((each) => each.role === role || each.user === user));
-  if (removed.length === 0 || (!hasRemembered && !remembers)) return undefined;
+  if (removed.length === 0) return undefined;
+  const hasRemembered = remembersLogins(accountsOf(before, surroundings.before), surroundings.before);
+  if (!hasRemembered && !remembersLogins(accounts, surroundings.after)) return undefined;
   const roles = listed(unique(removed.map(({ role }) => role)));
-  if (!hasRemembered || !remembers) return breaks('accounts', describeOpenLogins(roles, hasRemembered, change));
+  const [why, way] = obstacleOf(change, accounts, hasRemembered) ?? [];
+  if (why !== undefined)
+    return breaks('accounts', [
+      detail('login', `the removed role ${roles} may still log in, because ${why}`),
+      detail('instead', way),
+    ]);
 
   const lockouts = removed.flatMap((login) => {
     const clients = unique(holdersOf(login, kept, change).flatMap((holder) => clientsOf(holder, change)));
