@@ -81,7 +81,7 @@ test.each<Row>([
   ['postgresql', {}, { ...SPREAD, replicas: 4 }, 'kept kept kept latest! all!'],
   ['postgresql', { parameters: { synchronous_commit: 'off' } }, {}, 'latest latest latest all! all!'],
   ['postgresql', { standalone }, { replicas: 1 }, 'kept kept! all! all! all!'],
-  ['postgresql', { standalone, parameters: { fsync: 'off' } }, { replicas: 1 }, 'kept latest! all! all! all!'],
+  ['postgresql', { standalone, parameters: { fsync: 'off' } }, { replicas: 1 }, 'kept all! all! all! all!'],
   ['postgresql', { standalone }, { replicas: 1, backups }, 'kept kept! backup! all! all!'],
   ['postgresql', { standalone }, { replicas: 1, ...UPLOADED }, 'kept kept! backup! backup! backup!'],
   ['postgresql', { standalone }, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
@@ -115,6 +115,8 @@ test.each<Row>([
   ['postgresql', { parameters: { synchronous_commit: 'remote_write' } }, SHARED, 'kept latest! kept all! all!'],
   ['valkey', { sentinel: false, configuration: { appendonly: '${LOG}' } }, {}, 'latest latest! latest! all! all!'],
   ['clickhouse', {}, {}, 'kept kept kept! all! all!'],
+  ['kafka', { configuration: { 'default.replication.factor': '${COPIES}' } }, {}, 'latest latest! all! all! all!'],
+  ['kafka', { configuration: { 'offsets.topic.replication.factor': '1' } }, {}, 'latest latest! latest all! all!'],
   ['clickhouse', {}, SHARED, 'kept kept! kept! all! all!'],
   ...[
     { 'merge_tree.fsync_after_insert': '0' },
@@ -122,6 +124,7 @@ test.each<Row>([
     { 'replicated_merge_tree.fsync_after_insert': '0' },
     { 'merge_tree.fsync_after_insert.@from_env': 'SYNC' },
     { 'merge_tree.@remove': '1' },
+    { 'keeper_server.coordination_settings.force_sync': 'false' },
     { 'merge_tree.@replace': '1', 'merge_tree.parts_to_throw_insert': '600' },
   ].map((configuration): Row => ['clickhouse', { configuration }, SHARED, 'kept latest! kept! all! all!']),
   [
@@ -298,10 +301,21 @@ test.each<[string, object]>([
   ['postgresql', { parameters: { synchronous_commit: '${COMMIT}' } }],
   ['valkey', { configuration: { 'min-replicas-to-write': '0' } }],
   ['valkey', { configuration: { 'min-replicas-max-lag': '0' } }],
+  ['postgresql', { parameters: { fsync: '${SYNC}' } }],
+  ['mysql', { configuration: { innodb_flush_log_at_trx_commit: '${SYNC}' } }],
+  ['valkey', { configuration: { 'min-replicas-to-write': '${COPIES}' } }],
+  ['valkey', { configuration: { 'min-replicas-max-lag': '3600' } }],
   ['valkey', { configuration: { 'replica-priority': '10' } }],
 ])('plan stops a running %s that gets %j, and passes the way back', (name, options) => {
   const [usual, weaker] = [{}, options].map((each) => readProvable(database(name, each)).input);
   expect([plan(usual, weaker).exitCode, plan(weaker, usual).exitCode]).toEqual([1, 0]);
+});
+
+test('a profile of ClickHouse needs no restart', () => {
+  const [before, after] = [{}, chooseSpeed('clickhouse')].map(
+    (each) => readProvable(database('clickhouse', each)).input,
+  );
+  expect(planText(plan(before, after))).not.toContain('rollout restart');
 });
 
 test('plan shows a removed backup and fails, and is silent about an added one', () => {

@@ -24,6 +24,13 @@ const REPLICATION: readonly Hazard[] = [
     advice: 'write min.insync.replicas 2, and default.replication.factor 3',
   },
   {
+    names: '(offsets.topic|transaction.state.log).replication.factor',
+    risks: ['unreplicated', 'needsAll'],
+    when: matches(/^1$/),
+    harm: 'committed offsets or transactions are on one broker only, and wait while it is down',
+    advice: 'write 3',
+  },
+  {
     names: 'unclean.leader.election.enable',
     risks: ['unreplicated'],
     when: matches(/^true$/),

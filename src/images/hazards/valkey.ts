@@ -130,6 +130,13 @@ const FAILOVER: readonly Hazard[] = [
     when: unlessCache(matches(/^0$/)),
     harm: 'a primary that is cut off goes on acknowledging writes, which the failover loses',
   },
+  {
+    names: 'min-replicas-max-lag',
+    risks: ['unreplicated'],
+    when: unlessCache((value) => Number(value) > 60),
+    harm: 'a primary that is cut off acknowledges writes for so many seconds, and the failover loses them',
+    advice: 'write at most 60',
+  },
   { names: 'syslog-ident', harm: 'the servers tell each other through this setting which has the latest writes' },
 ];
 

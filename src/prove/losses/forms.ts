@@ -169,6 +169,9 @@ const cassandra = (): Form => ({
 
 /** A replicated table takes the settings of `merge_tree`, unless `replicated_merge_tree` has them too. */
 export function unsyncedInserts(setting: Settings['setting']): Gap | undefined {
+  const ofKeeper = 'keeper_server.coordination_settings.force_sync';
+  if (!isOn(setting(ofKeeper) ?? true))
+    return { why: `${ofKeeper} is not on`, better: `remove the setting ${ofKeeper}` };
   for (const each of ['fsync_after_insert', 'fsync_part_directory']) {
     const name = [`replicated_merge_tree.${each}`, `merge_tree.${each}`].find(
       (candidate) => setting(candidate) !== undefined && !isOn(setting(candidate)),
@@ -278,7 +281,8 @@ export function inWorstCase(form: Form): Form {
       [risk, { why: `the value of ${name} is filled in later`, better: `write the value of ${name} itself` }] as const,
     ];
   });
-  return { ...form, ...Object.fromEntries(gaps) };
+  const mayHaveOneCopy = form.openValues?.some(({ name }) => name === 'default.replication.factor');
+  return { ...form, ...Object.fromEntries(gaps), ...(mayHaveOneCopy && { redundantFrom: Infinity }) };
 }
 
 /** The first line of our scripts, or a variable of ClickHouse, which may have no script. */

@@ -143,6 +143,10 @@ function losePod(database: Database): Kept {
 /** The servers of a place stop at once, and their volumes are left. */
 function afterPowerCut(database: Database): Kept {
   const { form } = database;
+  if (form.corrupts && !(isRedundant(database) && hasOwnNodes(database))) {
+    const { why, better } = form.corrupts;
+    return restored(database, { why: `${why}, so a power cut can damage all data`, better, takesClaims: false });
+  }
   const gap = form.unwritten ?? form.unsynced ?? (failsOver(database) ? form.unreplicated : undefined);
   const recovery = 'taint the node as out of service, so that its volumes move';
   return { ...fate(gap), keptBy: 'volume', acts: 'you', recovery };

@@ -16,6 +16,7 @@ import {
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
 import { CLICKHOUSE_PROFILE } from './profile';
+import { APPLIED_LIVE_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
@@ -27,6 +28,7 @@ import { withRegistry } from '../../toolkit/images/default-image';
 import { officialImage } from '../../toolkit/images/official-image';
 import { requireRelease } from '../../toolkit/images/release';
 import { credentialsOf } from '../../toolkit/logins/credentials';
+import { configurationName } from '../../toolkit/server/configuration';
 import { addServer, startupAttempts, voters } from '../../toolkit/server/server';
 import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
@@ -164,6 +166,7 @@ export class Clickhouse extends BuiltInEngine {
         timeoutSeconds: Duration.seconds(5),
       }),
     });
+    workload.metadata.addAnnotation(APPLIED_LIVE_ANNOTATION, `${configurationName(workload)}/users.xml`);
     const settings = workload.addConfigurationFiles('settings', {
       ...(this.databases.length > 0 ? { 'databases.xml': databasesFile(this.databases) } : {}),
       'server.xml': serverFile(workload, request),

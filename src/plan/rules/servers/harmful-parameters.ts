@@ -1,6 +1,6 @@
 /** A parameter begins to harm failover, backups or durability: it is new, or the database has got what it harms. */
 import { assignmentsOf, ownSetup } from '../../../prove/rules/assignments';
-import { findHazards, type HarmfulParameter } from '../../../images/hazards';
+import { findHazards, findOpenValues, type HarmfulParameter } from '../../../images/hazards';
 import type { Risk } from '../../../images/hazards/hazard';
 import type { Manifests } from '../../../manifest/objects';
 import { givenParameters } from '../../../prove/rules/given-parameters';
@@ -20,7 +20,11 @@ export const harmfulParameters: Rule = (change) =>
   serverRule(['updated', 'unchanged'], ({ before, after, surroundings }) => {
     const earlier = withDurability(before, surroundings.before);
     const isNew = ({ text, harm }: HarmfulParameter) => !earlier.some((old) => old.text === text && old.harm === harm);
-    const added = withDurability(after, surroundings.after).filter(isNew);
+    const wasOpen = openValuesOf(before, surroundings.before).map(({ name }) => name);
+    const added = [
+      ...withDurability(after, surroundings.after).filter(isNew),
+      ...openValuesOf(after, surroundings.after).filter(({ name }) => !wasOpen.includes(name)),
+    ];
     const found = warnOf(added);
     const losesData = added.some(({ risks }) => risks.some((risk) => LOSES_DATA.includes(risk)));
     return losesData ? unlessDisposable('parameters', found!.details, change) : found;
@@ -55,6 +59,21 @@ function hazardsOf(workload: Pods, manifests: Manifests): HarmfulParameter[] {
   return givenParameters(workload, manifests).flatMap(({ product, values }) =>
     findHazards(product, values, { isOwn: false }),
   );
+}
+
+/** The values of a `StatefulDatabase` that are filled in later, and may then lose data. */
+function openValuesOf(workload: Pods, manifests: Manifests): HarmfulParameter[] {
+  const server = podOf(workload).containers.find(({ name }) => name === ownEngineOf(workload));
+  if (server === undefined) return [];
+  return findOpenValues(server.name, assignmentsOf(workload, manifests, server), ownSetup(workload, server))
+    .filter(({ risks }) => risks.some((risk) => LOSES_DATA.includes(risk)))
+    .map(({ name, risks }) => ({
+      name,
+      risks,
+      text: `${name} is set`,
+      harm: 'its value is filled in later, and some values make the data less safe',
+      advice: 'write the value itself',
+    }));
 }
 
 const OF_DURABILITY: readonly Risk[] = ['corrupts', 'unwritten', 'unsynced'];
