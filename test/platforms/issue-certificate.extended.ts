@@ -63,8 +63,8 @@ test('a new name, and a lost or damaged certificate, get another certificate of 
   const authority = api.get('ca');
   await changes('certificate', () => write('accounts/certificate-names', 'db-client\ndb.example.com\n'));
   expect(certificate().subjectAltName).toBe('DNS:db-client, DNS:db-client.shop.svc, DNS:db.example.com');
-  for (const damage of [{ 'tls.crt': 'cut' }, { 'tls.key': authority['tls.key'] }, { 'ca.crt': 'cut' }, undefined]) {
-    if (damage) api.set('certificate', { ...issued(), ...damage });
+  for (const [key, value] of [['tls.crt', 'cut'], ['tls.key', authority['tls.key']], ['ca.crt', 'cut'], []]) {
+    if (key) api.set('certificate', { ...issued(), [key]: value });
     else api.delete('certificate');
     await changes('certificate', () => {});
     expect(certificate().checkPrivateKey(createPrivateKey(issued()['tls.key']))).toBe(true);

@@ -41,7 +41,7 @@ test('running servers create their lost ConfigMaps again, and may create no othe
   const labelled = 'configmap -l cdk8s-stateful/cluster=shop';
   await survivesWithPatroni(database, 'all ConfigMaps of Patroni are deleted', async () => {
     await cluster.type(`kubectl delete ${labelled}`);
-    const names = async () => await cluster.type(`kubectl get ${labelled} -o name`);
+    const names = () => cluster.type(`kubectl get ${labelled} -o name`);
     await cluster.until('they are back', async () => /config\n.*leader\n.*sync\n/s.test(await names()));
   });
   const { namespace, name } = JSON.parse(await cluster.type('kubectl get serviceaccount shop -o json')).metadata;
