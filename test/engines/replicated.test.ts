@@ -140,12 +140,8 @@ describe.each([
 
   test('access without passwords has to be configured explicitly, and then no Secrets are used', () => {
     const open = engine({ version, configuration: { [setting]: value } });
-    expect(() => synthesize(engine({ version }), { tlsSecretName: undefined })).toThrow(
-      'has no certificate: it asks for passwords only where connections are encrypted',
-    );
-    expect(() => synthesize(engine({ version }), withoutSecrets)).toThrow(
-      `configuration: { '${setting}': '${value}' }`,
-    );
+    const closed = JSON.stringify(templateOf(synthesize(engine({ version }), withoutSecrets)));
+    expect(closed).toMatch(/PASSWORD.*-issued-certificate/);
     expect(() => synthesize(open)).toThrow(
       `is given a Secret, and '${setting}' is ${value}: nobody would be asked for the password`,
     );

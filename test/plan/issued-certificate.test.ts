@@ -44,7 +44,9 @@ test.each<[string, any[]]>([
 });
 
 test('a release that loads no renewal still needs a certificate of the user', () => {
-  expect(() => objectsOf({ engine: Engine.opensearch({ version: '2.18.0' }) })).toThrow('has no certificate');
+  expect(() => objectsOf({ engine: Engine.opensearch({ version: '2.18.0' }) })).toThrow(
+    /has no certificate.*addCertificate.*'plugins.security.disabled': 'true'/,
+  );
 });
 
 test("the user's passwords need no other Secret either", () => {
