@@ -91,12 +91,12 @@ test('a client of Kafka in another namespace is told the names that resolve ther
   expect(warnings({ configuration: { 'advertised.listeners': LISTENERS } })).toBe('');
 });
 
-test('a search engine needs only addCertificate', () => {
-  const { chart, database } = servers(Engine.opensearch({ version: '3.4.0' }), {
+test('a search engine that loads no renewal needs only addCertificate', () => {
+  const { chart, database } = servers(Engine.opensearch({ version: '2.18.0' }), {
     credentials: Credentials.generated(),
   });
   expect(() => Testing.synth(chart)).toThrow('Call addCertificate() directly after new StatefulDatabase');
-  const second = servers(Engine.opensearch({ version: '3.4.0' }), { credentials: Credentials.generated() });
+  const second = servers(Engine.opensearch({ version: '2.18.0' }), { credentials: Credentials.generated() });
   second.database.addCertificate();
   expect(Testing.synth(second.chart).map(({ kind }) => kind)).toContain('Certificate');
   expect(database.certificateNames).toEqual(second.database.certificateNames);
