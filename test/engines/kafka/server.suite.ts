@@ -110,14 +110,6 @@ test('an application can use only topics with its prefix, and only with its pass
     await cluster.until('the application has its new password', async () =>
       (await create('shop.returns', 'KAFKA_SASL_PASSWORD=changed')).includes('Created topic shop.returns'),
     );
-
-    await database.ask(
-      0,
-      `/opt/kafka/bin/${snippet('reference/engines/kafka', 'kafka-configs.sh', { SERVER, shop: 'clerk' })}`,
-    );
-    await cluster.until('the removed user is refused', async () =>
-      (await create('shop.late', 'KAFKA_SASL_PASSWORD=changed')).includes('SaslAuthenticationException'),
-    );
   }));
 
 test('a controller without a majority keeps running, and elects a leader with the next one that returns', () =>

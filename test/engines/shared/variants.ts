@@ -84,6 +84,8 @@ function existingClaimVariants(descriptor: Descriptor): Variant[] {
   const objects = synthesize({
     ...plain(descriptor, { options: {}, replicas: 1 }),
     claim: Claim.existing('old'),
+    // So the search engines also issue their certificate.
+    tlsSecretName: undefined,
     mayStartEmpty: true,
   });
   return [{ name: `${descriptor.name}, default, existing claim`, objects }];
