@@ -138,11 +138,18 @@ export const EXPECTATIONS: readonly Expectation[] = [
   {
     names: ['addDatabase'],
     engines: ['mariadb', 'mongodb', 'mysql', 'postgresql', 'valkey'],
-    answers: ['live', '`accounts`', 'live'],
-    reason: 'Running servers apply the declarations. Another name is an empty database.',
+    answers: ['live', '`accounts`', '`accounts`'],
+    reason:
+      'Running servers apply the declarations. Another name is an empty database. Without generated passwords, nothing locks the last role.',
   },
   {
-    names: ['addDatabase', 'databases'],
+    names: ['addDatabase'],
+    answers: ['rolls', '`accounts`', '`accounts`'],
+    reason:
+      'Under another name, the application does not find its data. Without generated passwords, nothing locks the last role.',
+  },
+  {
+    names: ['databases'],
     answers: ['rolls', '`accounts`', 'rolls'],
     reason: 'The pod template has the logins. Under another name, the application does not find its data.',
   },
