@@ -137,16 +137,9 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
   {
     names: ['addDatabase'],
-    engines: ['mariadb', 'mongodb', 'mysql', 'postgresql', 'valkey'],
     answers: ['live', '`accounts`', '`accounts`'],
     reason:
       'Running servers apply the declarations. Another name is an empty database. Without generated passwords, nothing locks the last role.',
-  },
-  {
-    names: ['addDatabase'],
-    answers: ['rolls', '`accounts`', '`accounts`'],
-    reason:
-      'Under another name, the application does not find its data. Without generated passwords, nothing locks the last role.',
   },
   {
     names: ['databases'],
@@ -356,7 +349,13 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
   {
     names: ['tlsSecretName'],
-    engines: ['elasticsearch', 'opensearch', 'kafka'],
+    engines: ['elasticsearch', 'opensearch'],
+    answers: ['`certificates`', 'rolls', '`certificates`'],
+    reason: 'The certificate that the database issues has another CA than yours, so all servers have to stop.',
+  },
+  {
+    names: ['tlsSecretName'],
+    engines: ['kafka'],
     answers: ['-', 'rolls', '-'],
     reason: 'The passwords of the sample need TLS.',
   },
