@@ -144,6 +144,16 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'Write a new one into the Secret. Then:', command: DELETE_POD }],
   },
   {
+    id: 'kafka-without-administrator',
+    problem: 'This Kafka has run without passwords, and has no user admin. With passwords, nobody could log in.',
+    steps: [
+      {
+        text: 'Write `authentication: false` in the options of the engine, and apply that. `plan` has the steps that add passwords later. Then:',
+        command: DELETE_POD,
+      },
+    ],
+  },
+  {
     id: 'parameter-rejected',
     problem: 'PostgreSQL rejects a parameter, and runs with its former value or its default: $reasons',
     steps: [{ text: 'Correct or remove it in the parameters of the engine, and apply that. No restart is needed.' }],

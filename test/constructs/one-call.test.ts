@@ -108,7 +108,7 @@ test.each<[string, (orders: StatefulDatabase) => unknown]>([
   expect([advised.addMonitor().kind, advised.addCertificate().kind]).toEqual(['ServiceMonitor', 'Certificate']);
 });
 
-test.each([Engine.kafka({ version: '4.3.1' }), Engine.opensearch({ version: '2.18.0' })])(
+test.each([Engine.opensearch({ version: '2.18.0' })])(
   '$applicationName names the call, and needs nothing beside it',
   (engine) => {
     const props = { engine, credentials: Credentials.generated() };

@@ -64,7 +64,7 @@ export const EXPECTATIONS: readonly Expectation[] = [
   {
     names: ['authentication'],
     answers: ['`accounts`', '-', '`accounts`'],
-    reason: 'A replica cannot follow while only one side has a password.',
+    reason: 'Servers with and without a password refuse each other, so all have to stop.',
   },
   {
     names: ['backups', 'evictableJobs', 'initialData'],
@@ -349,15 +349,9 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
   {
     names: ['tlsSecretName'],
-    engines: ['elasticsearch', 'opensearch'],
+    engines: ['elasticsearch', 'opensearch', 'kafka'],
     answers: ['`certificates`', 'rolls', '`certificates`'],
     reason: 'The certificate that the database issues has another CA than yours, so all servers have to stop.',
-  },
-  {
-    names: ['tlsSecretName'],
-    engines: ['kafka'],
-    answers: ['-', 'rolls', '-'],
-    reason: 'The passwords of the sample need TLS.',
   },
   {
     names: ['tlsSecretName'],

@@ -16,6 +16,11 @@ const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
   ['zookeeper-grown', { engine: Engine.zookeeper(), credentials: undefined }, { replicas: 5 }],
   ['kafka-controllers-changed', { ...kafka, replicas: 1 }, { replicas: 3 }],
   ['kafka-controllers-changed', kafka, { replicas: 1 }],
+  [
+    'kafka-without-administrator',
+    { engine: Engine.kafka({ version: '4.3.1', authentication: false }), credentials: undefined, replicas: 1 },
+    kafka,
+  ],
   ['cassandra-without-rack', { engine: cassandra, zones }, { zones: undefined, replicas: 4 }],
   ['etcd-cluster-exists', { engine: Engine.etcd({ version: '3.6.6' }), credentials: undefined }, { replicas: 5 }],
   [

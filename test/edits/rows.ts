@@ -210,6 +210,7 @@ export const OPTIONS: {
     'KafkaOptions',
     {
       version: version('4.3.0', '4.3.1'),
+      authentication: { values: [false], along: { credentials: undefined } },
       configuration: setting('log.retention.hours', '1', '2'),
       exporterImage,
     },

@@ -69,12 +69,12 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
   });
 });
 
-test('etcd refuses a password that it would not check, and Kafka one that it would send unencrypted', () => {
+test('etcd and an open Kafka refuse a password that they would not check', () => {
   expect(() =>
     synthesize(Engine.etcd({ version: '3.7.1' }), { credentials: Credentials.fromSecretName('passwords') }),
   ).toThrow('Leave credentials out');
-  expect(() => synthesize(Engine.kafka({ version: '4.3.1' }), { tlsSecretName: undefined })).toThrow(
-    'Call addCertificate()',
+  expect(() => synthesize(Engine.kafka({ version: '4.3.1', authentication: false }))).toThrow(
+    'authentication is false, and Kafka has credentials',
   );
 });
 

@@ -49,6 +49,25 @@ test('a release that loads no renewal still needs a certificate of the user', ()
   );
 });
 
+test('the pod that issues the certificate of Kafka does not wait for it', () => {
+  const objects = objectsOf({ engine: Engine.kafka({ version: '4.3.1' }) }, (servers) => servers.addDatabase('shop'));
+  const { volumes } = objects.find(({ kind }) => kind === 'Deployment').spec.template.spec;
+  expect(volumes.flatMap(({ secret }: any) => secret ?? [])).toMatchObject([
+    { secretName: 'db-issued-certificate', optional: true },
+  ]);
+});
+
+test.each([{}, { tlsSecretName: 'own' }, { replicas: 1 }])(
+  'plan stops passwords for an open Kafka with %j',
+  (props) => {
+    const [open, closed] = [false, undefined].map((authentication) =>
+      objectsOf({ ...props, engine: Engine.kafka({ version: '4.3.1', authentication }) }),
+    );
+    expect(answer(open, closed)).toMatch(/write authentication: false.*kafka-configs.sh.*merge.*delete db-0.*Exit 1/);
+    expect(answer(closed, open)).toMatch(/asks nobody for a password.*Exit 1/);
+  },
+);
+
 test("the user's passwords need no other Secret either", () => {
   expect(issues(objectsOf({ credentials: Credentials.fromSecretName('own') }))).toBe(true);
 });

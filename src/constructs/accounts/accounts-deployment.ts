@@ -138,9 +138,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     };
     const volumeMounts = [this.token];
     if (authority) {
-      const items = [{ key: authority.key, path: 'ca.crt' }];
-      // This pod has to start before it can write its own certificate.
-      const secret = { name: authority.secretName, items, ...(this.issuer && { optional: true }) };
+      const secret = { name: authority.secretName, items: [{ key: authority.key, path: 'ca.crt' }] };
       const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => [{ secret }]);
       volumeMounts.push({ path: CA_FOLDER, volume, readOnly: true });
       variables.CA_FILE = `${CA_FOLDER}/ca.crt`;
@@ -206,7 +204,12 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const annotations = { 'cdk8s-stateful/accounts': checksumOfFiles(this.files()) };
     return {
       metadata: { ...this.podMetadata.toJson(), annotations },
-      spec: { ...pod, serviceAccountName: this.accountName, enableServiceLinks: false },
+      spec: {
+        ...pod,
+        volumes: pod.volumes?.map((each) => this.issuer?.unawaited(each) ?? each),
+        serviceAccountName: this.accountName,
+        enableServiceLinks: false,
+      },
     };
   }
 

@@ -18,6 +18,18 @@ export interface Issuer {
   readonly mounts: readonly kplus.VolumeMount[];
   readonly variables: { readonly [name: string]: string };
   readonly secretNames: readonly string[];
+  /** Makes the certificate optional in a volume, because the pod has to start before it can write that Secret. */
+  readonly unawaited: (volume: kplus.k8s.Volume) => kplus.k8s.Volume;
+}
+
+function withOptional(volume: kplus.k8s.Volume, name: string): kplus.k8s.Volume {
+  const { secret, projected } = volume;
+  if (secret?.secretName === name) return { ...volume, secret: { ...secret, optional: true } };
+  if (!Array.isArray(projected?.sources)) return volume;
+  const sources = projected.sources.map((each) =>
+    each.secret?.name === name ? { secret: { ...each.secret, optional: true } } : each,
+  );
+  return { ...volume, projected: { ...projected, sources } };
 }
 
 export function createIssuer(scope: Construct, set: string, options: AccountsOptions = {}): Issuer {
@@ -43,5 +55,6 @@ export function createIssuer(scope: Construct, set: string, options: AccountsOpt
       OPENSSL: `${COPY}/bin/openssl`,
     },
     secretNames: [certificate, authority],
+    unawaited: (volume) => withOptional(volume, certificate),
   };
 }

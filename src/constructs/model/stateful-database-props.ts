@@ -135,8 +135,8 @@ export interface StatefulDatabaseProps {
    * `certificateNames`. Engines with `reloadsCertificates` load a renewed one by themselves. The others need a restart,
    * and have the annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
    *
-   * @default - `<name>-certificate` with `addCertificate`. Otherwise OpenSearch and Elasticsearch issue their own, and
-   * the connections of other engines are not encrypted
+   * @default - `<name>-certificate` with `addCertificate`. Otherwise Kafka, OpenSearch and Elasticsearch issue their
+   * own, and the connections of other engines are not encrypted
    */
   readonly tlsSecretName?: string;
 

@@ -36,6 +36,7 @@ import { metrics } from './database/metrics';
 import { pooledClient } from './database/pooler';
 import { harmfulFirstParameters, harmfulParameters, weakerPersistence } from './servers/harmful-parameters';
 import { changedParameters } from './servers/parameters';
+import { kafkaPasswords } from './database/kafka-passwords';
 import { logins } from './database/logins';
 import { removedRoles } from './database/removed-roles';
 import { newPasswords, rotations } from './database/rotations';
@@ -139,6 +140,7 @@ const RULES: readonly Rule[] = [
   lastingSettings,
   certificates,
   otherAuthority,
+  kafkaPasswords,
   unencryptedClients,
   collation,
   logins,

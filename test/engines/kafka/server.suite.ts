@@ -71,8 +71,10 @@ describe('with metrics', () => {
 });
 
 test('with certificates and without passwords, clients connect with TLS', () =>
-  withDatabase(KAFKA, { props: { credentials: undefined }, options: { databases: [] } }, (database) =>
-    survives(database, 'without passwords: no fault', ({ recording }) => recording.moreWrites()),
+  withDatabase(
+    KAFKA,
+    { props: { credentials: undefined }, options: { databases: [], authentication: false } },
+    (database) => survives(database, 'without passwords: no fault', ({ recording }) => recording.moreWrites()),
   ));
 
 const DATABASES = [

@@ -89,6 +89,7 @@ function asEmptyDatabase(servers: readonly ChartWorkload[], obstacle: string): A
     dataPath: DATA,
     engine: call('Engine.kafka', {
       version: supportedVersion(primary, '4.0', '4.3.1'),
+      authentication: protocol.startsWith('SASL') ? undefined : false,
       configuration: unlessEmpty(configuration),
     }),
     replicas: Math.max(

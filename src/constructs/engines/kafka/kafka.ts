@@ -5,6 +5,7 @@ import { KAFKA_PROFILE } from './profile';
 import * as kplus from '../../kplus';
 import { AccountSupport } from '../../model/contract/account-support';
 import { Client, ClientSettings } from '../../model/contract/client';
+import { EngineProfile } from '../../model/contract/engine-profile';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../scripts/script';
 import { BuiltInEngine } from '../../toolkit/base/built-in-engine';
@@ -64,6 +65,14 @@ export interface KafkaOptions {
   readonly configuration?: { [name: string]: string };
 
   /**
+   * Whether clients and servers have to log in. With `false`, each pod that reaches the servers can read and change
+   * everything, and connections are encrypted only with a certificate of yours.
+   *
+   * @default true
+   */
+  readonly authentication?: boolean;
+
+  /**
    * An image that contains `/javaagent.jar` of OpenTelemetry, for metrics.
    *
    * @default 'ghcr.io/open-telemetry/opentelemetry-operator/autoinstrumentation-java:2.30.0'
@@ -81,7 +90,8 @@ export interface KafkaOptions {
  */
 export class Kafka extends BuiltInEngine {
   public readonly applicationName = 'kafka';
-  public readonly profile = KAFKA_PROFILE;
+  public readonly profile: EngineProfile;
+  public readonly issuesCertificate: boolean;
   public readonly image: string;
   /** A server accepts clients once the controllers have elected a leader. */
   public readonly readinessModel = ReadinessModel.MAJORITY;
@@ -94,7 +104,10 @@ export class Kafka extends BuiltInEngine {
 
   constructor(private readonly options: KafkaOptions) {
     super();
-    this.image = `apache/kafka:${options.version}`;
+    const { version, authentication = true } = options;
+    this.image = `apache/kafka:${version}`;
+    this.profile = { ...KAFKA_PROFILE, requiresCredentials: authentication };
+    this.issuesCertificate = authentication;
   }
 
   public voters(request: DatabaseRequest): number {
@@ -114,6 +127,10 @@ export class Kafka extends BuiltInEngine {
       why: 'images are tagged with all three numbers, and releases before 4.0 may expect ZooKeeper',
       example: '4.3.1',
     });
+    if (request.credentials && !this.profile.requiresCredentials) {
+      const why = 'nobody would be asked for the password';
+      refuse(workload, 'authentication is false, and Kafka has credentials', why, 'Leave one of the two out');
+    }
     requireEncryption(workload, request);
     checkSingleLines(workload, { name: 'server.properties', continuesLines: true }, this.options.configuration);
     const server = addServer(workload, request, {
@@ -149,9 +166,7 @@ export class Kafka extends BuiltInEngine {
   }
 
   public stepToAccounts({ credentials }: DatabaseRequest): string | undefined {
-    return credentials
-      ? undefined
-      : 'write credentials: Credentials.generated(), with addCertificate(), for a new cluster';
+    return credentials ? undefined : 'leave authentication out of the options of the engine';
   }
 
   public clientSettings(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {

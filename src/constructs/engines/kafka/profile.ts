@@ -16,7 +16,7 @@ const signals = (series: Series): Signals => ({
 });
 
 export const KAFKA_PROFILE: EngineProfile = {
-  requiresCredentials: false,
+  requiresCredentials: true,
   discoveryService: 'client',
   server: { memory: 1024, awaitsLostData: false, restartsForCertificate: true },
   clients: { drivers: [Driver.NODE], hasPooler: false },

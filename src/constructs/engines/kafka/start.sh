@@ -67,6 +67,18 @@ metadata=$(setting metadata.log.dir)
 metadata=${metadata:-$(setting log.dirs | cut -d , -f 1)}/__cluster_metadata-0
 has_data() { [ -n "$(find "$metadata" \( -name '*.log' -o -name '*.checkpoint' ! -name '00000000000000000000-*' \) -size +0 2> /dev/null)" ]; }
 others=$(setting controller.quorum.voters | tr , '\n' | sed "/^$ordinal@/d; s/.*@//; s/:.*//")
+# Only the format of a new cluster creates the administrator. Its record has the name after its length, and then the
+# number of SCRAM-SHA-512: UserScramCredentialRecord.json in Kafka. Releases up to 1.7.0 have left no note of it.
+note=/var/lib/kafka/data/has-administrator
+has_administrator() {
+  grep -qsF "$(printf '\006admin\002')" "$metadata"/*.checkpoint "${metadata%/*}/bootstrap.checkpoint" "$metadata"/*.log
+}
+if [ -z "$user" ]; then
+  rm -f "$note"
+elif [ ! -e "$note" ]; then
+  if has_data && ! has_administrator; then refuse kafka-without-administrator; exit 1; fi
+  echo admin | save "$note"
+fi
 if [ -z "$others" ] && ! has_data; then may_found || exit 1; fi
 is_founder=no
 if [ "$ordinal" -lt "$CONTROLLERS" ] && [ "$CONTROLLERS" -gt 1 ] && ! has_data; then

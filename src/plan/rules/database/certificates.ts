@@ -1,4 +1,5 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections or none, or have another CA. */
+import { switchesKafkaPasswords } from './kafka-passwords';
 import { addsServers, stepsWithoutMixing } from './own-members';
 import { databaseFacts, switchesCertificates } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
@@ -43,7 +44,7 @@ export const otherAuthority = ruleFor(['updated'], (change) => {
 });
 
 export const certificates = ruleFor(['updated'], (change) => {
-  if (!switchesCertificates(change)) return undefined;
+  if (!switchesCertificates(change) || switchesKafkaPasswords(change)) return undefined;
   // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
   if (!mixesRevisions(change) || lastingSettings(change)?.fails) return undefined;
   const facts = databaseFacts(change);
