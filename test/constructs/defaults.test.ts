@@ -122,7 +122,7 @@ describe('passwords', () => {
   test.each<[string, DatabaseEngine, Props?]>([
     ['etcd', Engine.etcd({ version: '3.7.1' })],
     ['ZooKeeper', Engine.zookeeper()],
-    ['Kafka', Engine.kafka({ version: '4.3.1' }), TLS],
+    ['an open Kafka', Engine.kafka({ version: '4.3.1', authentication: false }), TLS],
     ['an open Valkey', Engine.valkey({ version: '9.1', sentinel: false, authentication: false })],
     [
       'an open OpenSearch',

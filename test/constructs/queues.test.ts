@@ -54,17 +54,14 @@ describe.each(QUEUES)('%s', (_name, engine) => {
   });
 });
 
-test('the errors of Kafka lead from the shortest program to one with logins', () => {
-  expect(() => servers(kafka()).database.addDatabase('shop')).toThrow('write credentials: Credentials.generated()');
-  const withPasswords = (hasCertificate: boolean) => {
-    const { chart, database } = servers(kafka(), { credentials: Credentials.generated() });
-    if (hasCertificate) database.addCertificate();
-    database.addDatabase('shop').connect(deployment(chart));
-    return Testing.synth(chart);
-  };
-  expect(() => withPasswords(false)).toThrow('Call addCertificate() directly after new StatefulDatabase');
-  expect(podOf(withPasswords(true), 'StatefulSet', 'queue').spec.containers[0].args).toContain(
+test('the shortest Kafka has logins, and an open one says how to get them', () => {
+  const { chart, database } = servers(kafka());
+  database.addDatabase('shop').connect(deployment(chart));
+  expect(podOf(Testing.synth(chart), 'StatefulSet', 'queue').spec.containers[0].args).toContain(
     'super.users=User:admin',
+  );
+  expect(() => servers(kafka({ authentication: false })).database.addDatabase('shop')).toThrow(
+    'leave authentication out',
   );
 });
 

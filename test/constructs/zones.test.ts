@@ -39,6 +39,7 @@ test("the right to read nodes goes to the user's account, and its token only to 
   );
   expect(objects.filter(({ kind }) => kind === 'ServiceAccount').map(({ metadata }) => metadata.name)).toEqual([
     'events-deletion-protection',
+    'events-accounts',
     'events-record',
   ]);
   expect(find(objects, 'ClusterRoleBinding').subjects).toEqual([

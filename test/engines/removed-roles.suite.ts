@@ -16,6 +16,8 @@ const WITH_ROLE: Edit = {
   declare: (servers) =>
     servers.addDatabase('my_shop', { user: 'clerk', credentials: Credentials.fromSecretName('login') }),
 };
+/** With its own passwords, a database loses the accounts Deployment with its last role. */
+const PROPS = { ...ONE_SERVER.props, credentials: Credentials.generated() };
 const WITHOUT_ROLE: Edit = { declare: () => {} };
 
 const psql = (text: string) => `PGPASSWORD=${PASSWORD} psql -XAtq -h 127.0.0.1 -U clerk my_shop -c '${text}'`;
@@ -46,7 +48,7 @@ test.each<[string, Target, string[], string]>([
     'kept',
   ],
 ])('%s', (_, target, [write, read], word) =>
-  withDatabase(target, { ...ONE_SERVER, ...WITH_ROLE }, async (database) => {
+  withDatabase(target, { ...ONE_SERVER, ...WITH_ROLE, props: PROPS }, async (database) => {
     const { cluster, runs } = database;
     await cluster.untilSucceeds('the role writes', () => database.run(0, write));
     await database.deploy(WITHOUT_ROLE);

@@ -15,9 +15,18 @@ import { withDatabase } from '../shared/steps';
 const resources = { memory: { limit: Size.mebibytes(1024) } };
 
 test('with its own certificate, it serves its application, and no stranger', () =>
-  withDatabase(KAFKA, { props: { tlsSecretName: undefined } }, (database) =>
-    survives(database, STRANGER.name, (scene) => STRANGER.cause({ ...scene, wait: (least) => pause(least) })),
-  ));
+  withDatabase(KAFKA, { props: { tlsSecretName: undefined } }, (database) => {
+    database.cluster.enforcesPolicies = true;
+    return survives(database, STRANGER.name, (scene) => STRANGER.cause({ ...scene, wait: (least) => pause(least) }));
+  }));
+
+test('a server finds its administrator in the data, if its volume has no note of it', () =>
+  withDatabase(KAFKA, { props: { replicas: 1, resources } }, async (database) => {
+    // Release 1.7.0 has left no such note.
+    await database.ask(0, 'rm /var/lib/kafka/data/has-administrator');
+    await database.restart();
+    await database.ask(0, 'cat /var/lib/kafka/data/has-administrator');
+  }));
 
 const tool = (name: string, words: string): string =>
   `KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-${name}.sh --bootstrap-server "$POD_HOST:9092" ${words}`;

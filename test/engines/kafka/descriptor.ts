@@ -12,6 +12,7 @@ export const kafka: Descriptor = {
     tlsSecretName: undefined,
     resources: { memory: { limit: Size.mebibytes(512) } },
   },
+  sampleUpdate: { authentication: false },
   needsTls: true,
   hasBackups: false,
   voting: true,
@@ -20,6 +21,7 @@ export const kafka: Descriptor = {
     refused: ['3.9.1', '4', '4.1', 'latest'],
     setting: ['min.insync.replicas', '1', 'min.insync.replicas=1'],
     metrics: 9464,
+    keys: "key 'password'",
   },
   applications: {
     environment: {

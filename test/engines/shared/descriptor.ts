@@ -23,6 +23,8 @@ export interface Descriptor {
   readonly needsSecret?: boolean;
   /** Whether passwords need a certificate. */
   readonly needsTls?: boolean;
+  /** The options of the engine that the manual has users of the sample add when they update the library. */
+  readonly sampleUpdate?: object;
   /** @default true */
   readonly hasBackups?: boolean;
   /** Options that lead to other scripts than the defaults do. */

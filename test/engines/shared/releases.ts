@@ -41,9 +41,10 @@ export function samplesOf(descriptor: Descriptor, release: string): Sample[] {
     .filter(({ since }) => since !== undefined && isAtLeast(release, since))
     .map(({ suffix, options }) => ({
       file: join(__dirname, '..', name, 'testdata', `released-${release}${suffix}.yaml.gz`),
-      synthesize: ({ Engine, StatefulDatabase } = present) => {
+      synthesize: (library = present) => {
+        const { Engine, StatefulDatabase } = library;
         const chart = Testing.chart();
-        const engine = Engine[name]({ version, ...options });
+        const engine = Engine[name]({ version, ...options, ...(library === present && descriptor.sampleUpdate) });
         new StatefulDatabase(chart, sample.name, {
           engine,
           replicas: 3,

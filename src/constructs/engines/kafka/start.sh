@@ -70,8 +70,10 @@ others=$(setting controller.quorum.voters | tr , '\n' | sed "/^$ordinal@/d; s/.*
 # Only the format of a new cluster creates the administrator. Its record has the name after its length, and then the
 # number of SCRAM-SHA-512: UserScramCredentialRecord.json in Kafka. Releases up to 1.7.0 have left no note of it.
 note=/var/lib/kafka/data/has-administrator
+# The grep of BusyBox reads no further than the first zero of a line.
 has_administrator() {
-  grep -qsF "$(printf '\006admin\002')" "$metadata"/*.checkpoint "${metadata%/*}/bootstrap.checkpoint" "$metadata"/*.log
+  cat "$metadata"/*.checkpoint "${metadata%/*}/bootstrap.checkpoint" "$metadata"/*.log 2> /dev/null |
+    LC_ALL=C tr '\000' '\n' | LC_ALL=C grep -qF "$(printf '\006admin\002')"
 }
 if [ -z "$user" ]; then
   rm -f "$note"

@@ -47,7 +47,8 @@ function stepsToClose(change: Edit, { name = '', key }: SecretKey): Detail {
     { words: 'merge, and wait until it is applied' },
     {
       words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
-      commands: [run('delete', 'pod', ...pods)],
+      // Without the controllers, a broker would wait five minutes to hand over its partitions.
+      commands: [run('delete', 'pod', ...pods, '--grace-period=30')],
     },
   ]);
 }
