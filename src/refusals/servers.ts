@@ -148,8 +148,7 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     problem: 'This Kafka has run without passwords, and has no user admin. With passwords, nobody could log in.',
     steps: [
       {
-        text: 'Write `authentication: false` in the options of the engine, and apply that. `plan` has the steps that add passwords later. Then:',
-        command: DELETE_POD,
+        text: 'Write `authentication: false` in the options of the engine, and apply that. `plan` has the steps that add passwords later.',
       },
     ],
   },

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { spawnSync } from 'node:child_process';
 import { Disaster } from './disaster';
 import { recoverMajority } from './faults';
@@ -39,13 +40,17 @@ async function portsOpenTo(stranger: Client, { cluster }: Fixture): Promise<numb
 }
 
 /** The Secrets of the database, with other values and a certificate of another CA. */
-function secretsOfStranger({ cluster, objects }: Fixture): Secrets {
+function secretsOfStranger({ cluster, set }: Fixture): Secrets {
   const names = cluster.kubectl(['get', 'secrets', '--output=jsonpath={.items[*].metadata.name}']).split(' ');
   const forge = (name: string) => Object.keys(readSecret(cluster, name)).map((key) => [key, 'Stranger7Kq4Zr9']);
-  const { dnsNames } = objects.find(({ kind }) => kind === 'Certificate').spec;
-  const own = authority(dnsNames.map((name: string) => `DNS:${name}`).join());
-  const certificate = { ...own, 'ca.crt': own['ca.crt'] + readSecret(cluster, 'certificate')['ca.crt'] };
-  return { ...Object.fromEntries(names.map((name) => [name, Object.fromEntries(forge(name))])), certificate };
+  const { secretName } = set.spec.template.spec.volumes.find(({ name }: any) => name === 'certificates').secret;
+  const real = readSecret(cluster, secretName);
+  const own = authority(new X509Certificate(real['tls.crt']).subjectAltName!);
+  const certificate = { ...own, 'ca.crt': own['ca.crt'] + real['ca.crt'] };
+  return {
+    ...Object.fromEntries(names.map((name) => [name, Object.fromEntries(forge(name))])),
+    [secretName]: certificate,
+  };
 }
 
 /**

@@ -47,11 +47,9 @@ test.each([3, 1])(
 
       const others = database.runs.slice(0, -1);
       database.apply();
-      const [restart] = await commandsOfRefusal(cluster, 'kafka-without-administrator');
+      await commandsOfRefusal(cluster, 'kafka-without-administrator');
       if (replicas > 1) expect([(await topics('')).stdout, database.runs.slice(0, -1)]).toEqual(['orders\n', others]);
-      database.apply(open);
-      await cluster.type(restart);
-      await database.settled();
+      await database.deploy(open);
 
       await followPlan(database, database.synthesize());
       await database.settled();
