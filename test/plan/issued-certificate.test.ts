@@ -68,6 +68,22 @@ test.each([{}, { tlsSecretName: 'own' }, { replicas: 1 }])(
   },
 );
 
+test('the certificate of Kafka has the names that its brokers advertise', () => {
+  const configuration = { 'advertised.listeners': 'CLIENT://$(POD_HOST).shop.svc.cluster.local:9092' };
+  const objects = objectsOf({ engine: Engine.kafka({ version: '4.3.1', configuration }) });
+  const names = objects.find(({ data }) => data?.['certificate-names']).data['certificate-names'];
+  expect(names).toContain('\ndb-2.db-headless.shop.svc.cluster.local\n');
+});
+
+test('plan knows an open Kafka without its annotations, and prints no command for servers that stop', () => {
+  const kafka = (authentication: boolean, replicas = 3) =>
+    objectsOf({ replicas, engine: Engine.kafka({ version: '4.3.1', authentication }) });
+  const bare = (objects: any[]) =>
+    objects.map((each) => ({ ...each, metadata: { ...each.metadata, annotations: undefined } }));
+  expect(answer(bare(kafka(false)), bare(kafka(true)))).toMatch(/^(?!.*another CA).*kafka-configs.sh.*Exit 1/);
+  expect(answer(kafka(false), kafka(true, 0))).toMatch(/^(?!.*kubectl.*exec).*keep the servers running.*Exit 1/);
+});
+
 test("the user's passwords need no other Secret either", () => {
   expect(issues(objectsOf({ credentials: Credentials.fromSecretName('own') }))).toBe(true);
 });

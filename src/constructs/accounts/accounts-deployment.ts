@@ -191,7 +191,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
       sources: sources(accounts),
     };
     if (accounts.connections.secrets.length > 0) files['connection-secrets'] = connectionSecrets(accounts);
-    if (this.issuer) files['certificate-names'] = accounts.certificateNames.map((name) => `${name}\n`).join('');
+    if (this.issuer) files['certificate-names'] = accounts.issuedNames.map((name) => `${name}\n`).join('');
     const keys = connectionKeys(accounts);
     if (keys) files['connection-keys'] = keys;
     if (accounts.sharedLogins.all.length > 0) files['shared-logins'] = sharedLogins(accounts);

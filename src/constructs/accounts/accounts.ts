@@ -60,7 +60,7 @@ export class Accounts extends Construct implements Declarations {
     private readonly workload: StatefulWorkload,
     private readonly props: StatefulDatabaseProps,
     private readonly pods: DatabasePods,
-    public readonly certificateNames: readonly string[],
+    private readonly certificateNames: readonly string[],
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
@@ -73,6 +73,11 @@ export class Accounts extends Construct implements Declarations {
   /** Whether there is a Deployment. That can change until synthesis. */
   public get isDeployed(): boolean {
     return this.deployment !== undefined;
+  }
+
+  public get issuedNames(): string[] {
+    const announced = asBuiltIn(this.props.engine)?.announcedNames?.(this.workload, this.request!) ?? [];
+    return [...new Set([...this.certificateNames, ...announced])];
   }
 
   /** Engines read their passwords with `envValue`, so that is where keys are noted, and get their other names. */

@@ -30,7 +30,7 @@ export interface Declarations {
   readonly credentials?: BoundSecret;
   /** Whether the Deployment issues the certificate of the servers, for these names. */
   readonly issuesCertificate: boolean;
-  readonly certificateNames: readonly string[];
+  readonly issuedNames: readonly string[];
   readonly hasPooler: boolean;
   readonly hasRestore: boolean;
   /** Whether the roles of migrations give up a wait for a lock. */

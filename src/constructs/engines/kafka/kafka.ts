@@ -188,6 +188,19 @@ export class Kafka extends BuiltInEngine {
     };
   }
 
+  /** The brokers verify these names of each other. */
+  public announcedNames(workload: StatefulWorkload, request: DatabaseRequest): string[] {
+    const listeners = this.options.configuration?.['advertised.listeners']?.split(',') ?? [];
+    return listeners
+      .map((listener) => listener.split('://')[1]?.split(':')[0] ?? '')
+      .flatMap((host) =>
+        members(workload, request, (own, ordinal) =>
+          host.replace('$(POD_HOST)', own).replace('$(POD_NAME)', `${workload.name}-${ordinal}`),
+        ),
+      )
+      .filter((host) => host !== '' && !host.includes('$('));
+  }
+
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
     return addJavaAgent(workload, {
       image: this.options.exporterImage,

@@ -37,6 +37,9 @@ export abstract class BuiltInEngine extends DatabaseEngine {
   /** The variables and the URL with which a client connects. */
   public clientSettings?(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings;
 
+  /** The names that its settings give the servers, which a certificate that the database issues needs too. */
+  public announcedNames?(workload: StatefulWorkload, request: DatabaseRequest): string[];
+
   /** Warns of options that a tested driver ignores. */
   public checkDriver?(where: IConstruct, options: ConnectOptions): void;
 

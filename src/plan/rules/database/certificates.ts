@@ -28,7 +28,7 @@ const FOR_CLIENTS: Consequence = {
 export const otherAuthority = ruleFor(['updated'], (change) => {
   const { before, after } = change;
   const isSwitched = hasIssuedCertificate(before) !== hasIssuedCertificate(after);
-  if (!isSwitched || switchesCertificates(change) || before.replicas === 0) return undefined;
+  if (!isSwitched || ![before, after].every(hasCertificate) || before.replicas === 0) return undefined;
   return breaks('certificates', [
     detail('clients', 'the servers get a certificate of another CA, which running clients do not trust'),
     ...(mixesRevisions(change)

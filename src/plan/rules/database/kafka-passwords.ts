@@ -1,8 +1,8 @@
 /** A running Kafka gets passwords, or loses them. Only a new cluster creates its administrator by itself. */
 import { addsServers, stepsWithoutMixing } from './own-members';
 import { kubectlIn } from '../../../advice/kubectl';
+import type { Container } from '../../../manifest/api/types';
 import type { Subject } from '../../../subject';
-import { ownEngineOf } from '../../../subject/database';
 import type { Edit } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import { command, recipe } from '../../recipes/steps';
@@ -15,14 +15,17 @@ interface SecretKey {
   readonly key: string;
 }
 
-function passwordOf({ manifest }: Subject): SecretKey | undefined {
-  const server = manifest.object.spec.template.spec.containers.find(({ name }) => name === 'kafka');
-  return server?.env?.find(({ name }) => name === 'PASSWORD')?.valueFrom?.secretKeyRef;
+/** The variables of our server, also of a release that wrote no annotations. Undefined for any other server. */
+function variablesOf({ manifest }: Subject): Container['env'] {
+  const { env } = manifest.object.spec.template.spec.containers.find(({ name }) => name === 'kafka') ?? {};
+  return ['CLUSTER_ID', 'CONTROLLERS'].every((wanted) => env?.some(({ name }) => name === wanted)) ? env : undefined;
 }
 
+const passwordOf = (set: Subject): SecretKey | undefined =>
+  variablesOf(set)?.find(({ name }) => name === 'PASSWORD')?.valueFrom?.secretKeyRef;
+
 export const switchesKafkaPasswords = ({ before, after }: Edit): boolean =>
-  [before, after].every((set) => ownEngineOf(set) === 'kafka') &&
-  (passwordOf(before) === undefined) !== (passwordOf(after) === undefined);
+  [before, after].every(variablesOf) && (passwordOf(before) === undefined) !== (passwordOf(after) === undefined);
 
 /** It reads the password from stdin, because arguments show in the process list. */
 const CREATE_ADMINISTRATOR = String.raw`{ printf SCRAM-SHA-512=password=; sed 's/\\/\\\\/g'; } | KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-configs.sh --bootstrap-server "$POD_HOST:9092" --command-config /tmp/admin.properties --alter --entity-type users --entity-name admin --add-config-file /dev/stdin`;
@@ -32,6 +35,7 @@ function stepsToClose(change: Edit, { name = '', key }: SecretKey): Detail {
   if (before.replicas === 0)
     return detail('or', 'start the servers without passwords first. `plan` then has the steps');
   if (addsServers(change)) return { ...stepsWithoutMixing(change), label: 'or' };
+  if (after.replicas === 0) return detail('or', 'keep the servers running in this merge. `plan` then has the steps');
   const pods = podNames(after);
   const run = (...words: string[]): string => kubectlIn(after, words);
   const create = run('create', 'secret', 'generic', name, `--from-file=${key}=/dev/stdin`);
@@ -64,7 +68,7 @@ export const kafkaPasswords = ruleFor(['updated'], (change) => {
   }
   return breaks('accounts', [
     detail('login', 'Kafka gets passwords, which its running clients lack. Its first new server refuses to start'),
-    detail('instead', 'keep it open: write authentication: false in the options of the engine'),
+    detail('instead', 'keep it open: write authentication: false in the options of the engine, and no credentials'),
     stepsToClose(change, password),
   ]);
 });
