@@ -93,5 +93,5 @@ test.each([
   ['3 db-0 master self; 3 db-0 master,silent db-1', 3, 'wait'],
   ['3 db-0 master self; 3 db-0 master,disconnected,silent,patient db-1', 3, 'confirmed'],
 ])('a fenced primary with the views "%s" of %d servers: %s', (views, servers, expected) => {
-  expect(decide('confirmation', 'db-0', views, servers)).toBe(expected);
+  expect(decide('confirmation', 'db-0', views, servers, 0)).toBe(expected);
 });
