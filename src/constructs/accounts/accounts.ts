@@ -17,6 +17,7 @@ import {
 } from './engine-features';
 import { SharedLogins } from './shared-logins';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
+import { unique } from '../../manifest/grouped';
 import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
 import { AccountSupport, SqlRunner } from '../model/contract/account-support';
@@ -77,7 +78,7 @@ export class Accounts extends Construct implements Declarations {
 
   public get issuedNames(): string[] {
     const announced = asBuiltIn(this.props.engine)?.announcedNames?.(this.workload, this.request!) ?? [];
-    return [...new Set([...this.certificateNames, ...announced])];
+    return unique([...this.certificateNames, ...announced]);
   }
 
   /** Engines read their passwords with `envValue`, so that is where keys are noted, and get their other names. */

@@ -1,7 +1,7 @@
 /** A running Kafka gets passwords, or loses them. Only a new cluster creates its administrator by itself. */
 import { addsServers, stepsWithoutMixing } from './own-members';
 import { kubectlIn } from '../../../advice/kubectl';
-import type { Container } from '../../../manifest/api/types';
+import type { Container, SecretKeySelector } from '../../../manifest/api/types';
 import type { Subject } from '../../../subject';
 import type { Edit } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
@@ -10,18 +10,13 @@ import type { Detail } from '../../report';
 import { breaks, detail, listed, podNames } from '../details';
 import { ruleFor } from '../rule';
 
-interface SecretKey {
-  readonly name?: string;
-  readonly key: string;
-}
-
 /** The variables of our server, also of a release that wrote no annotations. Undefined for any other server. */
 function variablesOf({ manifest }: Subject): Container['env'] {
   const { env } = manifest.object.spec.template.spec.containers.find(({ name }) => name === 'kafka') ?? {};
   return ['CLUSTER_ID', 'CONTROLLERS'].every((wanted) => env?.some(({ name }) => name === wanted)) ? env : undefined;
 }
 
-const passwordOf = (set: Subject): SecretKey | undefined =>
+const passwordOf = (set: Subject): SecretKeySelector | undefined =>
   variablesOf(set)?.find(({ name }) => name === 'PASSWORD')?.valueFrom?.secretKeyRef;
 
 export const switchesKafkaPasswords = ({ before, after }: Edit): boolean =>
@@ -30,7 +25,7 @@ export const switchesKafkaPasswords = ({ before, after }: Edit): boolean =>
 /** It reads the password from stdin, because arguments show in the process list. */
 const CREATE_ADMINISTRATOR = String.raw`{ printf SCRAM-SHA-512=password=; sed 's/\\/\\\\/g'; } | KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-configs.sh --bootstrap-server "$POD_HOST:9092" --command-config /tmp/admin.properties --alter --entity-type users --entity-name admin --add-config-file /dev/stdin`;
 
-function stepsToClose(change: Edit, { name = '', key }: SecretKey): Detail {
+function stepsToClose(change: Edit, { name = '', key }: SecretKeySelector): Detail {
   const { before, after } = change;
   if (before.replicas === 0)
     return detail('or', 'start the servers without passwords first. `plan` then has the steps');

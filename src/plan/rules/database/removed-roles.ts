@@ -76,12 +76,16 @@ const helpersOf = ({ before, surroundings }: Edit): WrittenObject[] =>
   helperTemplates(before, surroundings.before).map(({ written }) => written);
 
 /** Why the servers do not learn of a removal, and what to do instead. */
-function obstacleOf(change: Edit, accounts: PodTemplate | undefined, hasRemembered: boolean): string[] | undefined {
+function obstacleOf(
+  change: Edit,
+  accounts: PodTemplate | undefined,
+  bothRemember: boolean,
+): [why: string, instead: string] | undefined {
   const { name, after, surroundings } = change;
   const byHand = 'lock the login on the servers yourself, and accept the change';
   const source = `the servers learn of a removal from the Deployment ${name}-accounts`;
   if (accounts === undefined) return [`${source}, which goes too`, byHand];
-  if (!hasRemembered || !remembersLogins(accounts, surroundings.after))
+  if (!bothRemember)
     return ['releases up to 1.7.0 record no roles', 'update the library first, and remove the role in a later merge'];
   const runs = helperPods(after, surroundings.after).some(({ role, replicas }) => role === 'accounts' && replicas > 0);
   return runs || after.replicas === 0 ? undefined : [`${source}, which has no pod`, 'give that Deployment one replica'];
@@ -99,14 +103,17 @@ export const removedRoles = ruleFor(['updated', 'unchanged'], (change): Conseque
   const removed = logins.filter(({ role, user }) => !kept.some((each) => each.role === role || each.user === user));
   if (removed.length === 0) return undefined;
   const hasRemembered = remembersLogins(accountsOf(before, surroundings.before), surroundings.before);
-  if (!hasRemembered && !remembersLogins(accounts, surroundings.after)) return undefined;
+  const remembers = remembersLogins(accounts, surroundings.after);
+  if (!hasRemembered && !remembers) return undefined;
   const roles = listed(unique(removed.map(({ role }) => role)));
-  const [why, way] = obstacleOf(change, accounts, hasRemembered) ?? [];
-  if (why !== undefined)
+  const obstacle = obstacleOf(change, accounts, hasRemembered && remembers);
+  if (obstacle !== undefined) {
+    const [why, way] = obstacle;
     return breaks('accounts', [
       detail('login', `the removed role ${roles} may still log in, because ${why}`),
       detail('instead', way),
     ]);
+  }
 
   const lockouts = removed.flatMap((login) => {
     const clients = unique(holdersOf(login, kept, change).flatMap((holder) => clientsOf(holder, change)));

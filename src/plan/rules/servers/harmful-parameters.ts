@@ -2,6 +2,7 @@
 import { assignmentsOf, ownSetup } from '../../../prove/rules/assignments';
 import { findHazards, findOpenValues, type HarmfulParameter } from '../../../images/hazards';
 import type { Risk } from '../../../images/hazards/hazard';
+import type { Container } from '../../../manifest/api/types';
 import type { Manifests } from '../../../manifest/objects';
 import { givenParameters } from '../../../prove/rules/given-parameters';
 import { podOf } from '../../../prove/rules/pods';
@@ -51,8 +52,11 @@ function warnOf(hazards: readonly HarmfulParameter[]): Consequence | undefined {
   return details.length === 0 ? undefined : warning('parameters', details);
 }
 
+const ownServerOf = (workload: Pods): Container | undefined =>
+  podOf(workload).containers.find(({ name }) => name === ownEngineOf(workload));
+
 function hazardsOf(workload: Pods, manifests: Manifests): HarmfulParameter[] {
-  const server = podOf(workload).containers.find(({ name }) => name === ownEngineOf(workload));
+  const server = ownServerOf(workload);
   if (server !== undefined) {
     return findHazards(server.name, assignmentsOf(workload, manifests, server), ownSetup(workload, server));
   }
@@ -63,7 +67,7 @@ function hazardsOf(workload: Pods, manifests: Manifests): HarmfulParameter[] {
 
 /** The values of a `StatefulDatabase` that are filled in later, and may then lose data. */
 function openValuesOf(workload: Pods, manifests: Manifests): HarmfulParameter[] {
-  const server = podOf(workload).containers.find(({ name }) => name === ownEngineOf(workload));
+  const server = ownServerOf(workload);
   if (server === undefined) return [];
   return findOpenValues(server.name, assignmentsOf(workload, manifests, server), ownSetup(workload, server))
     .filter(({ risks }) => risks.some((risk) => LOSES_DATA.includes(risk)))
