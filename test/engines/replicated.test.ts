@@ -69,6 +69,12 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
   });
 });
 
+test('Kafka refuses a password that it would send unencrypted', () => {
+  // With keys of a Secret of the user, the database issues no certificate.
+  const props = { tlsSecretName: undefined, tlsSecretKeys: { 'tls.crt': 'cert.pem', 'tls.key': 'key.pem' } };
+  expect(() => synthesize(Engine.kafka({ version: '4.3.1' }), props)).toThrow('Call addCertificate()');
+});
+
 test('etcd and an open Kafka refuse a password that they would not check', () => {
   expect(() =>
     synthesize(Engine.etcd({ version: '3.7.1' }), { credentials: Credentials.fromSecretName('passwords') }),
