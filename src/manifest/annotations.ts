@@ -141,3 +141,15 @@ export const CONTINUOUS_SOURCE_ANNOTATION = 'cdk8s-stateful/continuous-source';
 
 /** The end of the name of a Secret whose certificate the database issues itself. */
 export const ISSUED_SUFFIX = '-issued-certificate';
+
+/**
+ * How the servers use a certificate that their database issues, one word per line: `optional` if clients can still log in
+ * without TLS, and `full-stop` if it is not issued while a server runs without it.
+ */
+export const ISSUANCE_ANNOTATION = 'cdk8s-stateful/issuance';
+
+/** On a workload: the databases that offer TLS, and that it does not verify. Each line is NAME or NAMESPACE/NAME. */
+export const PLAIN_CONNECTIONS_ANNOTATION = 'cdk8s-stateful/plain-connections';
+
+/** On a database that offers TLS: its connection Secrets without TLS, one per line. */
+export const PLAIN_SECRETS_ANNOTATION = 'cdk8s-stateful/plain-secrets';

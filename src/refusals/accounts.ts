@@ -36,6 +36,18 @@ export const ACCOUNT_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'servers-without-certificate',
+    problem:
+      'Servers of $COMMON_NAME run without the certificate that the database issues, and would refuse a server that has it. So the new pod waits, and the others serve.',
+    steps: [
+      {
+        text: 'To keep the database as it is, write `tls: false` in the StatefulDatabase, and apply that. Then delete the pod that waits:',
+        command: 'kubectl delete pod $waiting --ignore-not-found',
+      },
+      { text: 'To close it, run `plan` for this change. It has the steps, which stop all servers once.' },
+    ],
+  },
+  {
     id: 'ca-step-unknown',
     problem: 'The key replacement of the Secret $CA_SECRET names no step. No certificate changes.',
     steps: [{ text: 'Write trust, sign or finish there. To keep the present CA, write done.' }],

@@ -24,6 +24,7 @@ import { script } from '../scripts/script';
 import { projectedVolume } from '../storage/projected-volume';
 import { addRights, DEFAULT_TOKEN_FOLDER, Right, SHORT_TOKEN_SOURCES } from '../workload/api-access';
 import { ACCOUNTS } from '../toolkit/logins/credentials';
+import { unawaited } from '../toolkit/tls/issuance';
 import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../scripts/checksum';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
@@ -77,8 +78,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
     ];
     const token = projectedVolume(this, 'Token', 'token', () => [...SHORT_TOKEN_SOURCES, ...userPasswords(accounts)]);
     this.token = { path: DEFAULT_TOKEN_FOLDER, volume: token, readOnly: true };
-    if (accounts.issuesCertificate) {
-      this.issuer = createIssuer(this, accounts.setName, props.accounts);
+    if (accounts.issuance) {
+      this.issuer = createIssuer(this, workload, accounts.issuance, props.accounts);
       this.addInitContainer(this.completed(this.issuer.copier));
     }
     this.addCopier();
@@ -113,9 +114,9 @@ export class AccountsDeployment extends kplus.AbstractPod {
   /**
    * Copies the Secret of a login to the namespace of a workload, and returns the name of the copy.
    *
-   * @param authority the CA certificate, if the copy needs it
+   * @param authority gives the CA certificate, if the copy needs it. A later pooler changes it
    */
-  public shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string {
+  public shareLogin(secretName: string, workload: ApiObject, authority: () => SecretKey | undefined): string {
     if (!this.has(SHARE)) this.addSharer(authority);
     return this.accounts.sharedLogins.add({ ...this.ownMetadata, account: this.accountName }, secretName, workload);
   }
@@ -131,15 +132,17 @@ export class AccountsDeployment extends kplus.AbstractPod {
     return this.containers.some(({ name }) => name === container);
   }
 
-  private addSharer(authority: SecretKey | undefined): void {
+  private addSharer(authority: () => SecretKey | undefined): void {
     const { accounts, props } = this;
     const variables: { [name: string]: string } = {
       LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
     };
     const volumeMounts = [this.token];
-    if (authority) {
-      const secret = { name: authority.secretName, items: [{ key: authority.key, path: 'ca.crt' }] };
-      const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => [{ secret }]);
+    if (authority()) {
+      const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => {
+        const { secretName: name, key } = authority()!;
+        return [{ secret: { name, items: [{ key, path: 'ca.crt' }] } }];
+      });
       volumeMounts.push({ path: CA_FOLDER, volume, readOnly: true });
       variables.CA_FILE = `${CA_FOLDER}/ca.crt`;
     }
@@ -200,13 +203,15 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   /** With the checksum, the rollout of the Deployment ends when the new declarations are in force. */
   private template(): kplus.k8s.PodTemplateSpec {
+    const { accounts } = this;
     const pod = placedPod(this, this.props.accounts?.scheduling, pullSecretNames(this.props));
     const annotations = { 'cdk8s-stateful/accounts': checksumOfFiles(this.files()) };
     return {
       metadata: { ...this.podMetadata.toJson(), annotations },
       spec: {
         ...pod,
-        volumes: pod.volumes?.map((each) => this.issuer?.unawaited(each) ?? each),
+        // The pod has to start before it can write the certificate.
+        volumes: pod.volumes?.map((each) => (this.issuer ? unawaited(each, accounts.setName) : each)),
         serviceAccountName: this.accountName,
         enableServiceLinks: false,
       },
@@ -230,10 +235,12 @@ export class AccountsDeployment extends kplus.AbstractPod {
       written.push(name);
     }
     const reading = ['get', 'watch'];
-    const rights = [{ resources: ['secrets'], verbs: [...reading, 'create', 'patch'], resourceNames: written }];
+    const rights: Right[] = [
+      { resources: ['secrets'], verbs: [...reading, 'create', 'patch'], resourceNames: written },
+    ];
     // An empty list of names would allow all.
     if (read.length > 0) rights.push({ resources: ['secrets'], verbs: reading, resourceNames: read });
-    return rights;
+    return [...rights, ...(this.issuer?.rights(hasPooler) ?? [])];
   }
 }
 

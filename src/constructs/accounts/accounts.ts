@@ -22,6 +22,7 @@ import { DatabaseConnections } from '../connections/database-connections';
 import * as kplus from '../kplus';
 import { AccountSupport, SqlRunner } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
+import { Issuance } from '../model/contract/issuance';
 import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { ACCOUNTS_ROLE, accountsName, issuedCertificateName } from '../model/names';
 import { Access, LogicalDatabaseOptions, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
@@ -43,7 +44,7 @@ export class Accounts extends Construct implements Declarations {
   public readonly roles: DatabaseRole[] = [];
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
-  public readonly issuesCertificate: boolean;
+  public readonly issuance?: Issuance;
   public hasRestore = false;
   public readonly migrators = new Set<DatabaseRole>();
   public readonly currentJobs: ApiObject[] = [];
@@ -66,7 +67,7 @@ export class Accounts extends Construct implements Declarations {
     super(servers, 'Accounts');
     this.setName = workload.name;
     const isIssued = props.tlsSecretName === issuedCertificateName(workload.name);
-    this.issuesCertificate = isIssued && asBuiltIn(props.engine)?.issuesCertificate === true;
+    if (isIssued) this.issuance = asBuiltIn(props.engine)?.issuance;
     this.credentials = props.credentials && this.bind(props.credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();
   }
@@ -74,6 +75,11 @@ export class Accounts extends Construct implements Declarations {
   /** Whether there is a Deployment. That can change until synthesis. */
   public get isDeployed(): boolean {
     return this.deployment !== undefined;
+  }
+
+  /** Whether that Deployment is a client of the servers, or becomes one with their first role. */
+  public get isClient(): boolean {
+    return this.databases.length > 0 || this.credentials?.isGenerated === true;
   }
 
   public get issuedNames(): string[] {
@@ -100,7 +106,7 @@ export class Accounts extends Construct implements Declarations {
     this.hasRestore = request.restore ?? false;
     const engine = asBuiltIn(this.props.engine);
     if (!engine?.stepToAccounts?.(request)) this.support = engine?.accountSupport?.(workload, request);
-    if (this.credentials?.isGenerated || this.issuesCertificate) this.deploy();
+    if (this.credentials?.isGenerated || this.issuance) this.deploy();
     const secret = this.credentials?.secretName;
     if (secret && readsAtStart(workload, secret)) workload.metadata.addAnnotation(CREDENTIALS_ANNOTATION, secret);
     this.annotateDatabases();
@@ -112,7 +118,7 @@ export class Accounts extends Construct implements Declarations {
   }
 
   /** See `AccountsDeployment`, which exists as soon as a program has a role to connect with. */
-  public shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string {
+  public shareLogin(secretName: string, workload: ApiObject, authority: () => SecretKey | undefined): string {
     return this.deployment!.shareLogin(secretName, workload, authority);
   }
 

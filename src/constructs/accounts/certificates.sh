@@ -49,11 +49,12 @@ extend_authority() {
   openssl x509 -x509toreq -in "$pairs/$1.crt" -key "$pairs/$1.key" -out "$pairs/request" && sign_authority "$1" "$2"
 }
 
-# create_certificate NAME SECONDS AUTHORITY COMMON_NAME HOSTS. Servers also show it to each other.
+# create_certificate NAME SECONDS AUTHORITY COMMON_NAME HOSTS. Servers also show it to each other. Without hosts, it is
+# only for a client.
 create_certificate() {
   request_for "$1" 2048 "$4" &&
     printf '%s\n' 'basicConstraints = critical, CA:false' 'keyUsage = critical, digitalSignature, keyEncipherment' \
-      'extendedKeyUsage = serverAuth, clientAuth' 'subjectKeyIdentifier = hash' 'authorityKeyIdentifier = keyid' \
-      "subjectAltName = $(printf '%s\n' "$5" | sed 's/^/DNS:/' | paste -s -d , -)" |
+      "extendedKeyUsage = ${5:+serverAuth, }clientAuth" 'subjectKeyIdentifier = hash' 'authorityKeyIdentifier = keyid' \
+      "${5:+subjectAltName = $(printf '%s\n' "$5" | sed 's/^/DNS:/' | paste -s -d , -)}" |
     sign "$1" "$2" -cert "$pairs/$3.crt" -keyfile "$pairs/$3.key"
 }

@@ -1,5 +1,6 @@
 /** The declared accounts, as files for pods. Each line has fields with tabs between them, and none is empty. */
 import { ApiObject } from 'cdk8s';
+import { Issuance } from '../model/contract/issuance';
 import { DatabaseRole } from './database-role';
 import { Login } from './login';
 import { SharedLogins } from './shared-logins';
@@ -28,8 +29,8 @@ export interface Declarations {
   readonly roles: readonly DatabaseRole[];
   /** The Secret with the passwords of the servers themselves. */
   readonly credentials?: BoundSecret;
-  /** Whether the Deployment issues the certificate of the servers, for these names. */
-  readonly issuesCertificate: boolean;
+  /** With it, the Deployment issues the certificate of the servers, for these names. */
+  readonly issuance?: Issuance;
   readonly issuedNames: readonly string[];
   readonly hasPooler: boolean;
   readonly hasRestore: boolean;

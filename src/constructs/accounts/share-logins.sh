@@ -16,10 +16,12 @@ trap 'exit 143' TERM INT
 # In seconds. Each copy is written again after the longer time, which brings a new password or CA certificate.
 retry_period=3 refresh_period=60
 
-# Prints KEY BASE64 for each key of the copy.
+# Prints KEY BASE64 for each key of the copy. A CA that the database issues is missing until all servers have its certificate.
 read_login() {
-  api "secrets/$source" 2> /dev/null | object_data Secret | grep -E '^(username|password|password-urlencoded) ' || return
-  if [ -n "${CA_FILE:-}" ]; then [ -s "$CA_FILE" ] && echo "ca.crt $(base64 < "$CA_FILE" | tr -d '\n')"; fi
+  keys='username|password|password-urlencoded'
+  case $source in *-issued-client) keys="$keys|ca.crt|tls.crt|tls.key|keystore.pem" ;; esac
+  api "secrets/$source" 2> /dev/null | object_data Secret | grep -E "^($keys) " || return
+  if [ -s "${CA_FILE:-}" ]; then echo "ca.crt $(base64 < "$CA_FILE" | tr -d '\n')"; fi
 }
 
 # Server-side apply changes nothing if the Secret has these data, and needs no right to read it. The path of `api`
@@ -42,7 +44,7 @@ share_login() {
     report "The Secret $name of the namespace $namespace waits until its login works."
   elif error=$(write_copy 2>&1); then
     report "Wrote the Secret $name of the namespace $namespace."
-    touch "$state.written"
+    if [ -z "${CA_FILE:-}" ] || printf '%s\n' "$login" | grep -q '^ca\.crt '; then touch "$state.written"; fi
   else
     report "Cannot write the Secret $name of the namespace $namespace. Create that namespace, and apply its chart, which has the Role. $error"
   fi

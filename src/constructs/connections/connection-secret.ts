@@ -43,7 +43,7 @@ export class ConnectionSecret {
     }
     requireForm(scope, { ...options, url: USUAL_KEYS.url, variables: options.keys }, settings);
     this.requireKeys();
-    if (request.tls && options.caFile === undefined) {
+    if (request.tls && !this.isPlain && options.caFile === undefined) {
       refuse(
         scope,
         `the servers have a certificate, and the connection Secret '${name}' has no caFile`,
@@ -51,6 +51,11 @@ export class ConnectionSecret {
         `Mount the CA certificate of the Secret '${request.tls.name}' in their pods, and write its path as caFile`,
       );
     }
+  }
+
+  /** Whether it leaves out the TLS that the servers offer. */
+  public get isPlain(): boolean {
+    return this.servers.accounts.issuance?.isOptional === true && this.options.tls !== true;
   }
 
   public settings(): ClientSettings {
@@ -88,7 +93,7 @@ export class ConnectionSecret {
       user,
       password: { secretName, key: LOGIN_KEYS.password },
       host: (service) => `${workload.name}-${this.service() ?? service}${domain}`,
-      authority: request.tls && this.options.caFile,
+      authority: request.tls && !this.isPlain ? this.options.caFile : undefined,
       driver: this.options.driver,
     };
   }

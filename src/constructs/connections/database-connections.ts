@@ -1,10 +1,12 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { certificateLogin } from './certificate-login';
 import { hostsOf, warnOfAdvertisedHosts } from './client-settings';
 import { Connection, Route } from './connection';
 import { ConnectionSecret } from './connection-secret';
 import { Form } from './form';
 import { Pooler } from './pooler';
+import { PLAIN_SECRETS_ANNOTATION } from '../../manifest/annotations';
 import { yieldToMigrationsOf } from '../migrations/backup-turns';
 import { forEachDerived, registerDerived } from '../migrations/derived-jobs';
 import { Migration } from '../migrations/migration';
@@ -50,11 +52,18 @@ export class DatabaseConnections {
     });
   }
 
+  /** For the engines that have no roles. */
+  public connectByCertificate(workload: IConstruct, options: ConnectOptions): void {
+    this.connect(certificateLogin(this.servers, options), workload, options);
+  }
+
   public addSecret(login: Login, name: string, options: ConnectionSecretOptions): void {
     const service = (): string | undefined => (this.pooler && options.pooled ? POOLER : undefined);
     const secret = new ConnectionSecret(this.servers, name, login, options, service);
     this.secrets.push(secret);
     this.addCertificateNames(hostsOf(secret.settings()));
+    const plain = this.secrets.filter(({ isPlain }) => isPlain).map((each) => each.name);
+    if (plain.length > 0) this.servers.workload.metadata.addAnnotation(PLAIN_SECRETS_ANNOTATION, plain.join('\n'));
   }
 
   /** @returns the Job */
@@ -64,10 +73,10 @@ export class DatabaseConnections {
       this.migrations.get(login.database) ??
       new Migrations(this.servers, login.database, application && workloadObject(application));
     this.migrations.set(login.database, migrations);
-    const { url, driver, urlScheme, urlParameters, withTls, withoutTls } = options;
-    const own: Form = { url, driver, urlScheme, urlParameters, withTls, withoutTls };
+    const { url, driver, urlScheme, urlParameters, tls, withTls, withoutTls } = options;
+    const own: Form = { url, driver, urlScheme, urlParameters, tls, withTls, withoutTls };
     const connect = (added: Migration): string => {
-      const forms = (): Form[] => (options.sql ? [{}] : this.formsOf(added, own));
+      const forms = (): Form[] => (options.sql ? [{ withTls: {} }] : this.formsOf(added, own));
       // Tools for migrations hold locks for a session, which a pooler does not keep.
       const route: Route = { service: () => undefined, forms, phase: 'complete' };
       const connection = this.add(login, added.job, { ...own, containers: [MIGRATE] }, route);
@@ -115,7 +124,7 @@ export class DatabaseConnections {
       if (found.length === 0 && listed.length === 0 && isUnasked) this.warnOfLockout();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
-      const own = [...(accounts.isDeployed ? [ACCOUNTS_ROLE] : []), ...(this.pooler ? [POOLER] : [])];
+      const own = [...(accounts.isClient ? [ACCOUNTS_ROLE] : []), ...(this.pooler ? [POOLER] : [])];
       const rules = [
         ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
         ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),
@@ -143,8 +152,9 @@ export class DatabaseConnections {
       .filter(({ object, options }) => !isDerived || (object === workloads[0] && migration.inherits(options)))
       .map(({ options }): Form => options);
     const driver = own.driver ?? inherited.at(0)?.driver;
-    if (!isDerived)
-      return own.url === undefined ? [{ ...own, driver }, ...inherited] : [{ driver }, { ...own, driver }];
+    const tls = own.tls ?? inherited.at(0)?.tls;
+    const ofJob = { ...own, driver, tls };
+    if (!isDerived) return own.url === undefined ? [ofJob, ...inherited] : [{ driver, tls }, ofJob];
     return inherited.length > 0 ? inherited : [{}];
   }
 

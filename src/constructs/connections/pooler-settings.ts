@@ -50,7 +50,12 @@ const ENCRYPTED = {
  *
  * @throws if a parameter is not one line of that file, or would break the pod
  */
-export function poolerSettings(where: IConstruct, { workload, request }: Servers, options: PoolerOptions): string {
+export function poolerSettings(
+  where: IConstruct,
+  { workload, request }: Servers,
+  options: PoolerOptions,
+  hasCertificate: boolean,
+): string {
   const { mode = PoolMode.TRANSACTION, parameters = {} } = options;
   for (const [name, value] of Object.entries(parameters)) {
     if (!/^[a-z][a-z0-9_]*$/.test(name) || /[\0\r\n]/.test(value)) {
@@ -61,7 +66,8 @@ export function poolerSettings(where: IConstruct, { workload, request }: Servers
       refuse(where, `parameters has ${name}`, 'the pod and the Service of the pooler rely on it', 'Leave it out');
     }
   }
-  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...(request.tls && ENCRYPTED), ...parameters };
+  const encryption = { ...ENCRYPTED, ...(request.generatedCertificate && { client_tls_sslmode: 'prefer' }) };
+  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...(hasCertificate && encryption), ...parameters };
   return [
     '[databases]',
     `* = host=${workload.name}-read-write port=${PORT}`,

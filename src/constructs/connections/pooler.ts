@@ -7,7 +7,7 @@ import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { POOLER, poolerSecretName, taskLabels } from '../model/names';
 import { PoolerOptions } from '../model/options/pooler-options';
-import { certificateFile, Servers } from '../model/servers';
+import { authorityForClients, certificateFile, Servers } from '../model/servers';
 import { curlContainer, leavesUserToCluster } from '../pods/supporting-pod';
 import { editRendered } from '../render/phases';
 import { Metadata } from '../render/plain-object';
@@ -15,6 +15,7 @@ import { requirePod } from '../render/workloads';
 import { script } from '../scripts/script';
 import { addRights, SHORT_TOKEN_VOLUME, TOKEN_FOLDER, TOKEN_MOUNT } from '../workload/api-access';
 import { checkCertificates } from '../toolkit/tls/checked-certificates';
+import { demandsTls } from '../toolkit/tls/issuance';
 import { requireWhole } from '../validation/require';
 import { checksumOfFiles } from '../scripts/checksum';
 import { RESTRICTED, SMALL } from '../workload/container-parts';
@@ -27,6 +28,8 @@ const POOLER_USER = 998;
 
 const SETTINGS = '/settings';
 const SETTINGS_KEY = 'pgbouncer.ini';
+/** Pods without the issued certificate read the first key again, and they run until all servers have that certificate. */
+const ISSUED_KEY = 'pgbouncer-tls.ini';
 
 /** PgBouncer in front of the primary, for all roles. A new role or password changes none of its pods. */
 export class Pooler extends Construct {
@@ -49,7 +52,10 @@ export class Pooler extends Construct {
     servers.accounts.servePooler();
     requireFreeNames(this);
 
-    const data = { [SETTINGS_KEY]: poolerSettings(this, servers, options) };
+    const data = {
+      [SETTINGS_KEY]: poolerSettings(this, servers, options, demandsTls(servers.request)),
+      ...(servers.request.generatedCertificate && { [ISSUED_KEY]: poolerSettings(this, servers, options, true) }),
+    };
     const settings = this.add('v1', 'ConfigMap', { data });
     const rights = addRights(this, this.metadata, () => [
       { resources: ['secrets'], resourceNames: [poolerSecretName(workload.name)], verbs: ['get'] },
@@ -112,6 +118,7 @@ export class Pooler extends Construct {
       certificate_file: `${CERTIFICATES}/tls.crt`,
     });
     const certificates = this.certificates();
+    const key = servers.request.generatedCertificate ? ISSUED_KEY : SETTINGS_KEY;
     const user = leavesUserToCluster(props) ? undefined : (props.securityContext?.user ?? POOLER_USER);
     return {
       serviceAccountName: name,
@@ -143,7 +150,7 @@ export class Pooler extends Construct {
         { ...users, securityContext: RESTRICTED, volumeMounts: [TOKEN_MOUNT, usersMount] },
       ],
       volumes: [
-        { name: 'settings', configMap: { name, items: [{ key: SETTINGS_KEY, path: SETTINGS_KEY }] } },
+        { name: 'settings', configMap: { name, items: [{ key, path: SETTINGS_KEY }] } },
         { name: 'users', emptyDir: { medium: 'Memory' } },
         SHORT_TOKEN_VOLUME,
         ...certificates,
@@ -155,7 +162,7 @@ export class Pooler extends Construct {
     const secretName = this.servers.props.tlsSecretName;
     if (secretName === undefined) return [];
     const items = ['ca.crt', 'tls.crt', 'tls.key'].map((path) => ({
-      key: certificateFile(this.servers, path)!.key,
+      key: (path === 'ca.crt' ? authorityForClients(this.servers) : certificateFile(this.servers, path))!.key,
       path,
     }));
     return [{ name: 'certificates', secret: { secretName, items, defaultMode: 0o440 } }];

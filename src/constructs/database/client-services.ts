@@ -105,7 +105,7 @@ function warnOfPolicy({ props, scope }: Servers, { externalTrafficPolicy, type }
 /** At synthesis, because `addCertificate` comes later. */
 function warnOfCertificate({ scope, workload, accounts }: Servers, type: kplus.ServiceType): void {
   const validate = (): string[] => {
-    if (!hasCertificate(scope) && !accounts.issuesCertificate) return [];
+    if (!hasCertificate(scope) && (accounts.issuance === undefined || accounts.issuance.isOptional)) return [];
     warn(
       scope,
       `a Service has the type ${type}, and no dnsNames`,

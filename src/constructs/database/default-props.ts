@@ -15,9 +15,8 @@ export function completeProps(where: IConstruct, name: string, written: Stateful
 }
 
 function withCertificate(name: string, props: StatefulDatabaseProps): StatefulDatabaseProps {
-  const { engine, tlsSecretName, tlsSecretKeys } = props;
-  const needsIssued =
-    asBuiltIn(engine)?.issuesCertificate && tlsSecretName === undefined && tlsSecretKeys === undefined;
+  const { engine, tls = true, tlsSecretName, tlsSecretKeys } = props;
+  const needsIssued = tls && asBuiltIn(engine)?.issuance && tlsSecretName === undefined && tlsSecretKeys === undefined;
   return needsIssued ? extended(props, { tlsSecretName: issuedCertificateName(name) }) : props;
 }
 

@@ -26,7 +26,7 @@ export interface DatabaseAccess {
  */
 export function addNetworkPolicy({ scope, workload, props }: Servers, access: DatabaseAccess): void {
   const clients = props.clients ?? [];
-  const portNumbers = [...new Set(access.services.map(({ port, targetPort }) => targetPort ?? port))];
+  const portNumbers = [...new Set(access.services.flatMap(podPortsOf))];
   const pods = (id: string, labels: { [key: string]: string }) => kplus.Pods.select(scope, id, { labels });
   const servers = pods('Servers', workload.matchLabels);
   const policy = new kplus.NetworkPolicy(scope, 'NetworkPolicy', {
@@ -46,6 +46,9 @@ export function addNetworkPolicy({ scope, workload, props }: Servers, access: Da
   }
   access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, props.clients === undefined);
 }
+
+const podPortsOf = ({ port, targetPort = port, tlsPort, tlsTargetPort = tlsPort }: ClientService): number[] =>
+  tlsTargetPort === undefined ? [targetPort] : [targetPort, tlsTargetPort];
 
 function collectorsOf(scope: Construct, { metricsClients }: Servers['props']): kplus.INetworkPolicyPeer[] {
   if (metricsClients) return metricsClients;

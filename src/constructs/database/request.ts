@@ -33,6 +33,7 @@ export function createRequest(
     credentials: accounts.secretForEngine(),
     generatedCredentials: accounts.credentials?.isGenerated,
     tls: certificateSecret(scope, props),
+    generatedCertificate: accounts.issuance !== undefined,
     zones: checkedZones(scope, props),
     metrics: props.metrics,
     restore: restoreJob !== undefined,
@@ -53,6 +54,10 @@ function serverImage(props: StatefulDatabaseProps): string {
 function certificateSecret(scope: Construct, props: StatefulDatabaseProps): kplus.ISecret | undefined {
   const { engine, tlsSecretName } = props;
   if (tlsSecretName === undefined) return undefined;
+  if (props.tls === false) {
+    const instead = 'Leave tls out, or write neither tlsSecretName nor addCertificate';
+    refuse(scope, 'tls is false, and the servers are given a certificate', 'they would not use it', instead);
+  }
   if (!engine.supportsTls) {
     refuse(
       scope,

@@ -1,7 +1,7 @@
 import { rememberCreation } from '../render/creations';
 import { Guarantee } from '../workload/options/guarantee';
 import { ApiObject } from 'cdk8s';
-import { Construct } from 'constructs';
+import { Construct, IConstruct } from 'constructs';
 import { createCertificate } from './certificate';
 import { serveOutside, serviceOfEngine } from './client-services';
 import { DatabaseState } from './database-state';
@@ -9,6 +9,7 @@ import { dns1035Label } from '../../admission/names';
 import { LogicalDatabase } from '../accounts/logical-database';
 import { LogicalDatabaseOptions } from '../model/options/accounts-options';
 import { CertificateOptions, DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
+import { ConnectOptions } from '../model/options/connect-options';
 import { PoolerOptions } from '../model/options/pooler-options';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { createDashboard, createPrometheusRule, createServiceMonitor, metricsLabels } from '../monitoring/monitoring';
@@ -92,6 +93,18 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
+   * Connects a workload to etcd or ZooKeeper, which have no databases and no roles. It gets the address and a client
+   * certificate, and its pods a rule in the NetworkPolicy.
+   *
+   * @param workload a workload of cdk8s-plus, an ApiObject with a pod template, or a scope with one of them
+   * @param options the application's own variables, and its containers
+   * @throws for another engine, and if the certificate of the servers comes from your own issuer
+   */
+  public connect(workload: IConstruct, options: ConnectOptions = {}): void {
+    this.statefulDatabaseState.use().connections.connectByCertificate(workload, options);
+  }
+
+  /**
    * Adds PgBouncer in front of the primary of PostgreSQL. By default, workloads that you `connect` then go through it,
    * with the same roles and passwords. Migrations do not, nor do workloads with `pooled: false` or a `service`.
    *
@@ -105,7 +118,7 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
-   * Turns TLS on, with a Certificate of cert-manager. It has all `certificateNames`, including the names that later
+   * Makes the servers demand TLS, with a Certificate of cert-manager in place of the one that they issue. It has all `certificateNames`, including the names that later
    * calls add. Without options, the database gets a CA of its own that lasts ten years, and keeps its key.
    *
    * Without `tlsSecretName`, the Secret is `<name>-certificate`, and this call has to come before any other use of the
@@ -118,7 +131,7 @@ export class StatefulDatabase extends Construct {
   public addCertificate(options?: CertificateOptions): ApiObject {
     this.statefulDatabaseState.calls.set('addCertificate', options ?? {});
     const { props, workload, accounts } = this.statefulDatabaseState.parts.servers;
-    if (props.tlsSecretName === undefined || accounts.issuesCertificate) {
+    if (props.tlsSecretName === undefined || accounts.issuance) {
       const tlsSecretName = `${workload.name}-certificate`;
       this.statefulDatabaseState.turnOn('addCertificate', { tlsSecretName }, `tlsSecretName: '${tlsSecretName}'`);
     }

@@ -17,6 +17,10 @@ export const poolerSecretName = (set: string): string => `${set}-pooler-logins`;
 /** The Secrets of the certificate that the accounts Deployment issues, and of its CA. cert-manager's have other names. */
 export const issuedCertificateName = (set: string): string => `${set}${ISSUED_SUFFIX}`;
 export const issuedAuthorityName = (set: string): string => `${set}-issued-ca`;
+export const issuedClientName = (set: string): string => `${set}-issued-client`;
+
+/** Further keys with the CA of an issued certificate: see accounts/offered-ca.sh. */
+export const [OFFERED_CA, POOLED_CA] = ['offered-ca.crt', 'pooled-ca.crt'];
 
 /** A name of a role or database as a part of the name of an object. Different names give different results. */
 export function slugOf(name: string): string {

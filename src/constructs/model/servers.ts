@@ -4,7 +4,9 @@ import { Locale } from './contract/account-support';
 import { SecretKey } from './contract/client';
 import { DatabaseEngine } from './contract/database-engine';
 import { EngineProfile } from './contract/engine-profile';
+import { Issuance } from './contract/issuance';
 import { DatabaseRequest } from './contract/request-and-tasks';
+import { OFFERED_CA, POOLED_CA } from './names';
 import { TrustBundle } from './options/add-on-options';
 import { Pods } from './pods';
 import { StatefulDatabaseProps } from './stateful-database-props';
@@ -27,12 +29,14 @@ export interface Servers {
   readonly backups?: { readonly method: 'dumps' | 'continuous' };
   readonly accounts: {
     readonly isDeployed: boolean;
+    readonly isClient: boolean;
     readonly hasPooler: boolean;
-    readonly issuesCertificate: boolean;
+    /** Undefined unless the database issues its certificate. */
+    readonly issuance?: Issuance;
     readonly databases: readonly OwnedDatabase[];
     readonly currentJobs: ApiObject[];
     servePooler(): void;
-    shareLogin(secretName: string, workload: ApiObject, authority: SecretKey | undefined): string;
+    shareLogin(secretName: string, workload: ApiObject, authority: () => SecretKey | undefined): string;
     jobKeys(jobs: readonly ApiObject[]): { [key: string]: string };
   };
   readonly pods: Pods;
@@ -55,4 +59,10 @@ export function metadataOf({ workload, props }: Servers, labels?: { [key: string
 export function certificateFile({ props }: Servers, file: string): SecretKey | undefined {
   const { tlsSecretName: secretName, tlsSecretKeys } = props;
   return secretName === undefined ? undefined : { secretName, key: tlsSecretKeys?.[file] ?? file };
+}
+
+/** The CA for clients. That of an issued certificate is only there once the servers, or the pooler, have the certificate. */
+export function authorityForClients(servers: Servers, isPooled = false): SecretKey | undefined {
+  const offered = isPooled ? POOLED_CA : OFFERED_CA;
+  return certificateFile(servers, servers.request.generatedCertificate ? offered : 'ca.crt');
 }

@@ -130,13 +130,21 @@ export interface StatefulDatabaseProps {
   readonly accounts?: AccountsOptions;
 
   /**
+   * Whether the servers have a certificate. Write `false` to keep a running database as it is. Nothing is encrypted then.
+   * etcd and ZooKeeper then admit everybody who reaches them, and Galera, Cassandra and Keeper know no peer by a key.
+   *
+   * @default true
+   */
+  readonly tls?: boolean;
+
+  /**
    * The name of an existing Secret with the certificate of the servers, in the namespace of the chart: `tls.crt`,
    * `tls.key` and `ca.crt`, as cert-manager writes them. The certificate must be valid for the names in
    * `certificateNames`. Engines with `reloadsCertificates` load a renewed one by themselves. The others need a restart,
    * and have the annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
    *
-   * @default - `<name>-certificate` with `addCertificate`. Otherwise Kafka, OpenSearch and Elasticsearch issue their
-   * own, and the connections of other engines are not encrypted
+   * @default - `<name>-certificate` with `addCertificate`. Otherwise the database issues its own, unless the
+   * settings of the engine name one
    */
   readonly tlsSecretName?: string;
 

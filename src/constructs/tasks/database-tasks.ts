@@ -10,6 +10,9 @@ import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { Destination } from '../model/pods';
 import { Servers } from '../model/servers';
 import { nameJob } from '../render/names';
+import { editRendered } from '../render/phases';
+import { requirePod } from '../render/workloads';
+import { unawaited } from '../toolkit/tls/issuance';
 import { UNPRIVILEGED, values } from '../workload/container-parts';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
@@ -34,10 +37,20 @@ export function createTasks(servers: Servers, model: BackupModel): TaskAccess[] 
   for (const plan of planTasks(servers, model)) {
     const { role, task, isOffline } = plan;
     const created = createTask(servers, plan);
+    if (role === 'backup') backUpDuringRollout(servers, created);
     if (role === 'backup' && claim) bindClaim(servers, claim, created);
     if (task && !isOffline) clients.push({ role, ports: task.ports ?? [] });
   }
   return clients;
+}
+
+/** A rollout that gives the servers their first certificate may stop halfway. The backups then go on without the CA. */
+function backUpDuringRollout({ accounts: { issuance }, workload }: Servers, cronJob: ApiObject): void {
+  if (!issuance?.isOptional || issuance.needsFullStop) return;
+  editRendered(cronJob, 'complete', (json) => {
+    const { spec } = requirePod(cronJob, json);
+    spec.volumes = spec.volumes?.map((volume) => unawaited(volume, workload.name));
+  });
 }
 
 function planTasks(servers: Servers, { policy, restoreJob }: BackupModel): TaskPlan[] {

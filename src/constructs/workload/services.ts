@@ -36,7 +36,8 @@ export function clientService(
   service: ClientService,
   options: ClientServiceOptions = {},
 ): ApiObject {
-  const ports = [{ name: service.portName ?? service.name, port: service.port }];
+  const { port, portName = service.name, tlsPort } = service;
+  const ports = [{ name: portName, port }, ...(tlsPort === undefined ? [] : [{ name: 'tls', port: tlsPort }])];
   const name = `${workload.name}-${service.name}`;
   return namedService(scope, `Service-${service.name}`, name, workload, service, { ...options, ports });
 }
@@ -95,8 +96,11 @@ function targetPortOf(
   target: number | undefined,
   like?: ClientService,
 ): kplus.k8s.IntOrString | undefined {
-  const ofEngine = (target ?? port) === like?.port ? like.targetPort : undefined;
-  const number = ofEngine ?? target;
+  const targets = new Map([
+    [like?.port, like?.targetPort],
+    [like?.tlsPort, like?.tlsTargetPort],
+  ]);
+  const number = targets.get(target ?? port) ?? target;
   return number === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(number);
 }
 

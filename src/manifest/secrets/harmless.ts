@@ -11,7 +11,7 @@ const SCHEDULE = /^(?:[\d*?/,-]{1,20} ){4,5}[\d*?/,-]{1,20}$|^@(?:hourly|daily|w
 
 /** Switches, levels, the modes of servers, the paths of probes, and the usual programs. No word is a usual password. */
 const WORDS = new Set(
-  `true false yes no on off enabled disabled enable disable none null nil always never auto all any only
+  `true false yes no on off enabled disabled enable disable none null nil always never auto all any only need
   trace debug verbose info notice log warn warning error fatal panic critical json text plain console stdout stderr
   production prod staging development dev utc utf8 utf8mb4 utf
   everysec noeviction allkeys volatile lru lfu random ttl minimal replica logical local remote write read apply row mixed

@@ -49,6 +49,8 @@ export interface DatabaseFacts {
 export interface Database extends DatabaseFacts {
   /** Such as `postgresql`. */
   readonly engine: string;
+  /** The words of `ISSUANCE_ANNOTATION`. */
+  readonly issuance: readonly string[];
   /** `any` or `minority`: the members that a lower `replicas` can take away without a step by hand. */
   readonly leaving?: string;
   /** The major release whose data the pods upgrade. */
@@ -79,6 +81,7 @@ export const readDatabase = perObject((set: JsonObject): Database | undefined =>
     foundingOption: annotations[keys.FOUNDING_ANNOTATION],
     joiningSteps: lines(keys.JOINING_ANNOTATION),
     rollingCertificates: annotations[keys.ROLLING_CERTIFICATES_ANNOTATION],
+    issuance: lines(keys.ISSUANCE_ANNOTATION),
     defaults: annotations[keys.DEFAULTS_ANNOTATION],
     leaving: annotations[keys.LEAVING_ANNOTATION],
     upgradesFrom: annotations[keys.UPGRADE_ANNOTATION],
@@ -112,3 +115,7 @@ export const hasIssuedCertificate = ({ manifest }: Workload): boolean =>
 
 export const hasCertificate = ({ manifest }: Workload): boolean =>
   (podSpec(manifest.raw).volumes ?? []).some(({ name }) => name === keys.CERTIFICATES_VOLUME);
+
+/** Whether its servers refuse clients without TLS. */
+export const demandsTls = (set: Workload): boolean =>
+  hasCertificate(set) && !databaseOf(set)?.issuance.includes('optional');

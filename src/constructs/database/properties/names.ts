@@ -46,6 +46,7 @@ export const PROPERTY_NAMES: readonly (keyof StatefulDatabaseProps)[] = [
   'storage',
   'storageClassName',
   'terminationGracePeriod',
+  'tls',
   'tlsSecretKeys',
   'tlsSecretName',
   'topologySpreadConstraints',

@@ -21,6 +21,8 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { unlessOwnTls } from '../../toolkit/tls/issuance';
 
 const IMAGE = officialImage('cassandra');
 const PORT = clientPorts('cassandra').client;
@@ -97,6 +99,7 @@ export class Cassandra extends BuiltInEngine {
   public readonly terminationGracePeriod = Duration.minutes(10);
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
   public readonly supportsZones: boolean = true;
 
@@ -104,6 +107,12 @@ export class Cassandra extends BuiltInEngine {
     super();
     this.databases = options.databases ?? [];
     this.image = `cassandra:${options.version}`;
+    const issuance = { isOptional: true, needsFullStop: true } as const;
+    this.issuance = unlessOwnTls(
+      Object.keys(options.configuration ?? {}),
+      /^(client|server)_encryption_options/,
+      issuance,
+    );
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {
@@ -226,7 +235,7 @@ export class Cassandra extends BuiltInEngine {
       disk_failure_policy: 'die',
       commit_failure_policy: 'die',
       ...hintLimit(request),
-      ...(request.tls ? encryption() : {}),
+      ...(request.tls ? encryption(request) : {}),
       ...this.options.configuration,
     };
   }
@@ -271,12 +280,12 @@ function hintLimit(request: DatabaseRequest): { [name: string]: string } {
 const copies = ({ replicas }: DatabaseRequest): string => String(Math.min(COPIES, replicas));
 
 /** https://cassandra.apache.org/doc/latest/cassandra/managing/operating/security.html */
-function encryption(): { [name: string]: string } {
+function encryption({ generatedCertificate }: DatabaseRequest): { [name: string]: string } {
   const files =
     'ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}, ' +
     `keystore: /tmp/server.pem, truststore: ${CERTIFICATES}/ca.crt`;
   return {
-    client_encryption_options: `{enabled: true, ${files}}`,
+    client_encryption_options: `{enabled: true, ${generatedCertificate ? 'optional: true, ' : ''}${files}}`,
     server_encryption_options: `{internode_encryption: all, require_client_auth: true, ${files}}`,
   };
 }

@@ -6,6 +6,7 @@ import {
   memberFiles,
   MEMBERS,
   METRICS_PORT,
+  PLAIN_PORTS,
   portsOf,
   profilesOf,
   RAFT_PORT,
@@ -34,6 +35,8 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { unlessOwnTls } from '../../toolkit/tls/issuance';
 
 const IMAGE = officialImage('clickhouse/clickhouse-server');
 
@@ -87,11 +90,18 @@ export class Clickhouse extends BuiltInEngine {
   public readonly terminationGracePeriod = Duration.minutes(2);
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
 
   constructor(private readonly options: ClickhouseOptions) {
     super();
     this.databases = options.databases ?? [];
     this.image = `clickhouse/clickhouse-server:${options.version}`;
+    const issuance = { isOptional: true, needsFullStop: true } as const;
+    this.issuance = unlessOwnTls(
+      Object.keys(options.configuration ?? {}),
+      /^(openSSL|https_port|tcp_port_secure)\b/,
+      issuance,
+    );
   }
 
   public voters(request: DatabaseRequest): number {
@@ -99,11 +109,12 @@ export class Clickhouse extends BuiltInEngine {
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {
-    const { client, http } = portsOf(request);
-    return [
-      { name: 'client', port: client },
-      { name: 'http', port: http },
-    ];
+    const ports = portsOf(request);
+    return (['client', 'http'] as const).map((name) =>
+      request.generatedCertificate
+        ? { name, port: PLAIN_PORTS[name], tlsPort: ports[name] }
+        : { name, port: ports[name] },
+    );
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
@@ -137,6 +148,7 @@ export class Clickhouse extends BuiltInEngine {
       ports: {
         ...ports,
         ...(request.tls ? { cluster: CLUSTER_PORT } : {}),
+        ...(request.generatedCertificate && { 'plain-client': PLAIN_PORTS.client, 'plain-http': PLAIN_PORTS.http }),
         keeper: KEEPER_PORT,
         raft: RAFT_PORT,
         metrics: METRICS_PORT,
@@ -179,7 +191,7 @@ export class Clickhouse extends BuiltInEngine {
   /** Most clients speak HTTP. */
   public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('http');
-    const port = portsOf(request).http;
+    const port = (client.authority ? portsOf(request) : PLAIN_PORTS).http;
     return {
       host,
       port,
@@ -191,7 +203,7 @@ export class Clickhouse extends BuiltInEngine {
         CLICKHOUSE_PASSWORD: client.password,
         CLICKHOUSE_CA_FILE: client.authority,
       },
-      url: { scheme: request.tls ? 'https' : 'http', path: [''], parameters: { database: client.database } },
+      url: { scheme: client.authority ? 'https' : 'http', path: [''], parameters: { database: client.database } },
     };
   }
 

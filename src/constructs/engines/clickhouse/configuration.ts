@@ -12,9 +12,12 @@ export const METRICS_PORT = 9363;
 export const KEEPER_PORT = 9181;
 export const RAFT_PORT = 9234;
 
-/** The ports in config.xml of the image. With certificates, the ports that its comments suggest for encryption. */
+/** The ports in config.xml of the image. */
+export const PLAIN_PORTS = { client: 9000, http: 8123, interserver: 9009 };
+
+/** With certificates, the ports that the comments of that file suggest for encryption. */
 export const portsOf = ({ tls }: DatabaseRequest): { client: number; http: number; interserver: number } =>
-  tls ? { client: 9440, http: 8443, interserver: 9010 } : { client: 9000, http: 8123, interserver: 9009 };
+  tls ? { client: 9440, http: 8443, interserver: 9010 } : PLAIN_PORTS;
 
 /**
  * With certificates, the port for queries between servers. It has to be `tcp_port_secure`, by which a server finds
@@ -110,10 +113,11 @@ function encryption(request: DatabaseRequest): string {
       <verificationMode>none</verificationMode>
       <disableProtocols>sslv2,sslv3,tlsv1,tlsv1_1</disableProtocols>
     </secure_${protocol}>`;
+  const ofClients = request.generatedCertificate
+    ? ''
+    : '\n  <tcp_port remove="remove"/>\n  <http_port remove="remove"/>';
   return `
-  <!-- Those of the file of the image that are not encrypted. -->
-  <tcp_port remove="remove"/>
-  <http_port remove="remove"/>
+  <!-- Those of the file of the image that are not encrypted. -->${ofClients}
   <interserver_http_port remove="remove"/>
   <mysql_port remove="remove"/>
   <postgresql_port remove="remove"/>

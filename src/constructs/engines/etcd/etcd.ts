@@ -16,12 +16,15 @@ import { copyShell, SHELL } from '../../toolkit/images/shell';
 import { configMap } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
 import { goMemory } from '../../toolkit/sizing/sizes';
-import { certificates } from '../../toolkit/tls/certificates';
+import { certificates, clientFiles } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
 import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { unlessOwnTls } from '../../toolkit/tls/issuance';
+import { Client, ClientSettings } from '../../model/contract/client';
 
 const DATA = '/var/lib/etcd';
 const CLIENT_PORT = clientPorts('etcd').client;
@@ -90,12 +93,19 @@ export class Etcd extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = { user: 1000, group: 1000, fsGroup: 1000 };
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   /** The server reads its certificate for each connection: client/pkg/transport/listener.go */
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: EtcdOptions) {
     super();
     this.image = `gcr.io/etcd-development/etcd:v${options.version}`;
+    const issuance = { needsFullStop: true, hasClientCertificate: true } as const;
+    this.issuance = unlessOwnTls(
+      Object.keys(options.configuration ?? {}),
+      /(cert-file|auto-tls|(client|peer)-urls)$/,
+      issuance,
+    );
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {
@@ -116,8 +126,8 @@ export class Etcd extends BuiltInEngine {
       refuse(
         workload,
         'etcd is given a Secret with passwords',
-        'it would not ask for them, and everybody who can reach it could write',
-        'Leave credentials out; with tlsSecretName, clients need a certificate',
+        'it would not ask for them',
+        'Leave credentials out: clients log in with the certificate that connect gives them',
       );
     }
     // Servers read this only when they start without data. In the pod template, a new number of servers would restart
@@ -135,6 +145,8 @@ export class Etcd extends BuiltInEngine {
       ...defaults(schemeOf(request)),
       ...(hasOwnFounding ? {} : { [TOKEN]: token }),
       ...(request.tls ? encryption() : {}),
+      // The certificate of clients has another name, so they cannot pose as a member.
+      ...(request.generatedCertificate && { 'peer-cert-allowed-cn': workload.name }),
       ...configuration,
     };
     const namespace: Variables = hasOwnFounding
@@ -153,6 +165,7 @@ export class Etcd extends BuiltInEngine {
         ETCD_INITIAL_CLUSTER: initial,
         ETCD_INITIAL_CLUSTER_STATE: state,
         ...values(goMemory(request)),
+        ...(request.generatedCertificate && forAdministrators(request)),
       },
       dataPath: DATA,
       startup: alive(360),
@@ -170,6 +183,17 @@ export class Etcd extends BuiltInEngine {
     const data = server.mounts.find(({ path }) => path === DATA)!;
     this.addInitContainers(workload, request, data, variables);
     this.addMemberRemoval(workload, request, data.volume, founding);
+  }
+
+  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
+    const { certificate, key } = clientFiles(client);
+    const ETCDCTL_ENDPOINTS = `${schemeOf(request)}://${host}:${CLIENT_PORT}`;
+    return {
+      host,
+      port: CLIENT_PORT,
+      variables: { ETCDCTL_ENDPOINTS, ETCDCTL_CACERT: client.authority, ETCDCTL_CERT: certificate, ETCDCTL_KEY: key },
+    };
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
@@ -312,6 +336,12 @@ const clientCertificate = ({ tls }: DatabaseRequest): Variables =>
         ETCDCTL_CERT: `${CERTIFICATES}/tls.crt`,
         ETCDCTL_KEY: `${CERTIFICATES}/tls.key`,
       });
+
+/** With these, `kubectl exec POD -- etcdctl` needs no options. */
+const forAdministrators = (request: DatabaseRequest): Variables => ({
+  ...values({ ETCDCTL_ENDPOINTS: `https://$(POD_HOST):${CLIENT_PORT}` }),
+  ...clientCertificate(request),
+});
 
 const initialCluster = (workload: StatefulWorkload, request: DatabaseRequest): string =>
   members(

@@ -16,7 +16,7 @@ export const ETCD_PROFILE: EngineProfile = {
   requiresCredentials: false,
   discoveryService: undefined,
   server: { memory: 256, awaitsLostData: false, restartsForCertificate: false },
-  clients: { drivers: [], hasPooler: false },
+  clients: { drivers: [], hasPooler: false, hasNoRoles: true },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
   exporter: { signals },

@@ -24,6 +24,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
 
 const CLIENT_PORT = clientPorts('apache/kafka').client;
 const CONTROLLER_PORT = 9093;
@@ -91,7 +92,7 @@ export interface KafkaOptions {
 export class Kafka extends BuiltInEngine {
   public readonly applicationName = 'kafka';
   public readonly profile: EngineProfile;
-  public readonly issuesCertificate: boolean;
+  declare public readonly issuance?: Issuance;
   public readonly image: string;
   /** A server accepts clients once the controllers have elected a leader. */
   public readonly readinessModel = ReadinessModel.MAJORITY;
@@ -107,7 +108,7 @@ export class Kafka extends BuiltInEngine {
     const { version, authentication = true } = options;
     this.image = `apache/kafka:${version}`;
     this.profile = { ...KAFKA_PROFILE, requiresCredentials: authentication };
-    this.issuesCertificate = authentication;
+    if (authentication) this.issuance = {};
   }
 
   public voters(request: DatabaseRequest): number {

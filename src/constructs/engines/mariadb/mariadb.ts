@@ -27,6 +27,7 @@ import {
   addMysqlExporter,
   backupScript,
   encryption,
+  issuanceWith,
   mysqlAccounts,
   probes,
   restoreScript,
@@ -34,6 +35,8 @@ import {
   warnOfUbi,
 } from '../mysql/protocol';
 import { connectionReserve, redoLog, ringSize } from '../mysql/sizes';
+import { Issuance } from '../../model/contract/issuance';
+import { demandsTls } from '../../toolkit/tls/issuance';
 
 const IMAGE = officialImage('mariadb');
 const PORT = clientPorts('mariadb').client;
@@ -55,11 +58,13 @@ export class Mariadb extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: MariadbOptions) {
     super();
     this.image = `mariadb:${options.version}`;
+    this.issuance = issuanceWith(options.configuration);
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {
@@ -87,6 +92,7 @@ export class Mariadb extends BuiltInEngine {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName }),
         ...(request.tls ? values({ CERTIFICATES }) : {}),
+        ...(request.generatedCertificate && values({ TLS_OPTIONAL: 'yes' })),
         PASSWORD: passwordOf(request),
       },
       dataPath: IMAGE.dataPath,
@@ -169,7 +175,8 @@ const passwordOf = (request: DatabaseRequest): kplus.EnvValue => credentialsOf(r
 /** https://galeracluster.com/library/documentation/galera-parameters.html */
 function providerOptions(request: DatabaseRequest): { [name: string]: string } {
   const options: string[] = [];
-  if (request.tls) {
+  // For an issued certificate, encryption.sh chooses these.
+  if (demandsTls(request)) {
     options.push(
       'socket.ssl=YES',
       `socket.ssl_ca=${CERTIFICATES}/ca.crt`,

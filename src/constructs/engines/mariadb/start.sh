@@ -3,7 +3,8 @@
 # the one with the most recent data starts first, as an administrator would do after a crash of all servers. When the
 # server is ready, it applies the accounts.
 #
-# Variables: POD_NAME, PASSWORD, METRICS with an exporter, CERTIFICATES with encryption, and those of allowlist.sh.
+# Variables: POD_NAME, PASSWORD, METRICS with an exporter, CERTIFICATES with encryption, and those of
+# allowlist.sh and encryption.sh.
 # Arguments: settings of the server. Values: replicas_file, create_exporter.
 
 set -eu
@@ -32,8 +33,8 @@ for setting; do case $setting in wsrep[-_]allowlist=*) has_allowlist=no ;; esac;
 node_address=$POD_IP listen=TCP-LISTEN provider_options=
 if [[ $POD_IP = *:* ]]; then
   node_address="[$POD_IP]" listen=TCP6-LISTEN provider_options='gmcast.listen_addr=tcp://[::]:4567;'
-  set -- wsrep_provider_options= "$@"
 fi
+set -- wsrep_provider_options= "$@"
 
 # A donor applies the DDL of other servers while mariadb-backup copies its files, so that the joiner silently lacks
 # changes of views. With this mode, the DDL waits or the copy fails. Releases without the mode pause the donor.
@@ -41,13 +42,13 @@ fi
 donor_mode=$(mariadbd --no-defaults --datadir=/tmp --help --verbose 2>&1 | grep -om 1 BF_ABORT_MARIABACKUP) || true
 
 # The settings go into a file, because mariadb-backup, which copies the data to a new server, refuses some as arguments.
-{
+write_settings() {
   echo '[mariadbd]'
   if [ -n "$donor_mode" ]; then echo "wsrep_mode=$donor_mode"; fi
   for setting in "datadir=$data" "socket=/run/mysqld/mysqld.sock" "wsrep_node_name=$POD_NAME" \
     "wsrep_node_address=$node_address" "wsrep_cluster_address=gcomm://$(echo $hosts | tr ' ' ,)" "$@"; do
     case ${setting//-/_} in
-      *gmcast.listen_addr*) ;;
+      wsrep_provider_options=*gmcast.listen_addr*) setting="wsrep_provider_options=${provider_options#gmcast*;}${setting#*=}" ;;
       wsrep_provider_options=*) setting="wsrep_provider_options=$provider_options${setting#*=}" ;;
       # Only a list of names can take another one, and not `ALL` or a number.
       wsrep_mode=*_*) setting="$setting${donor_mode:+,$donor_mode}" ;;
@@ -56,9 +57,11 @@ donor_mode=$(mariadbd --no-defaults --datadir=/tmp --help --verbose 2>&1 | grep 
     value=$(printf %s "${setting#*=}" | sed -z 's/[\\"]/\\&/g; s/\n/\\n/g')
     printf '%s="%s"\n' "${setting%%=*}" "$value"
   done
-  # State transfers use the server's certificate, too. encrypt=4 accepts any name from the same authority.
-  if [ -e /certificates ]; then printf '[sst]\nencrypt=4\n'; fi
-} > /tmp/server.cnf
+  if [ -e /certificates ]; then printf '[sst]\n%s\n' "$transfers"; fi
+}
+# State transfers use the server's certificate, too. encrypt=4 accepts any name from the same authority.
+transfers=encrypt=4
+write_settings "$@" > /tmp/server.cnf
 
 # Recover the position of this server: the UUID of its cluster, and its last sequence number.
 if [ -e "$data/sst_in_progress" ] || [ -e /var/lib/mysql/copying ]; then
@@ -80,10 +83,11 @@ echo "$POD_NAME $seqno" > /tmp/position
 # PID 1 ignores SIGTERM unless it has a handler.
 trap 'exit 143' TERM
 
-# Sends the position while this server waits, and later nothing. It sends its id and its history only on request.
+# Sends the position while this server waits, and later nothing. It sends other facts only on request.
 : > /tmp/id
 echo "$POD_NAME -" > /tmp/history
-echo 'read -r request; case $request in id | history) cat "/tmp/$request" ;; *) cat /tmp/position ;; esac' > /tmp/answer
+#include encryption.sh
+echo 'read -r request; case $request in id | history | encryption) cat "/tmp/$request" ;; *) cat /tmp/position ;; esac' > /tmp/answer
 socat -T 5 "$listen:4569,fork,reuseaddr" SYSTEM:'sh /tmp/answer' &
 
 # The others admit this server by the address of its name, and DNS may have cached that of the previous pod.
@@ -115,6 +119,10 @@ while [ -z "$first" ]; do
   if [ -z "$first" ]; then sleep 1; fi
 done
 : > /tmp/position
+if [ -n "${TLS_OPTIONAL:-}" ]; then
+  choose_encryption
+  write_settings "$@" > /tmp/server.cnf
+fi
 # The administrator's override counts for one start.
 rm -f "$override"
 clear_refusal

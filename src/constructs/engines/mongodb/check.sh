@@ -3,9 +3,9 @@
 #
 # Variables: NAME (of the replica set), HOST, CERTIFICATES (empty without encryption).
 
-#include address.sh
 #include ../../toolkit/logins/check-logins.sh
 log_in() {
+  #include address.sh
   LOGIN=$user PASSWORD=$password DATABASE=$database timeout 60 mongosh --quiet --nodb --eval '
     const { ADDRESS, LOGIN, PASSWORD, DATABASE } = process.env;
     const admin = connect(ADDRESS + "&serverSelectionTimeoutMS=10000", LOGIN, PASSWORD);

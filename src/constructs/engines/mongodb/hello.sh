@@ -2,10 +2,10 @@
 # shell takes a second of CPU time, so it uses the wire protocol. Call it in a subshell.
 # https://www.mongodb.com/docs/manual/reference/mongodb-wire-protocol/
 #
-# Variables: CERTIFICATES (empty without encryption).
+# Variables: CERTIFICATES (empty without encryption), TLS_OPTIONAL (set if the server does not demand it).
 
 hello() {
-  if [ -n "$CERTIFICATES" ]; then
+  if [ -n "$CERTIFICATES" ] && [ -z "${TLS_OPTIONAL:-}" ]; then
     coproc timeout 30 openssl s_client -quiet -no_ign_eof -connect 127.0.0.1:27017 2> /dev/null
     exec 3<&"${COPROC[0]}" 4>&"${COPROC[1]}"
   else

@@ -23,6 +23,8 @@ import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { harmfulSettings, needsCertificate } from '../../toolkit/server/needs';
+import { Issuance } from '../../model/contract/issuance';
+import { demandsTls, unlessOwnTls } from '../../toolkit/tls/issuance';
 
 const IMAGE = officialImage('mongo');
 const PORT = clientPorts('mongo').client;
@@ -83,11 +85,15 @@ export class Mongodb extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: MongodbOptions) {
     super();
     this.image = `mongo:${options.version}`;
+    this.issuance = unlessOwnTls(Object.keys(options.configuration ?? {}), /^net(\.(tls|ssl)\b|$)/, {
+      isOptional: true,
+    });
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {
@@ -120,6 +126,7 @@ export class Mongodb extends BuiltInEngine {
           DOMAIN: `${workload.serviceName}.$(NAMESPACE).svc`,
           HOST: '$(POD_NAME).$(DOMAIN)',
           CERTIFICATES: request.tls ? CERTIFICATES : '',
+          ...(request.generatedCertificate && { TLS_OPTIONAL: 'yes' }),
           // The MongoDB shell writes its logs here. The default of the image is the data folder.
           HOME: '/tmp',
         }),
@@ -140,6 +147,7 @@ export class Mongodb extends BuiltInEngine {
         'shrink.js': script('mongodb/shrink.js'),
         'accounts.js': script('mongodb/accounts.js'),
         'certificates.js': script('mongodb/certificates.js'),
+        'prefer-tls.js': script('mongodb/prefer-tls.js'),
         'exporter.js': script('mongodb/exporter.js'),
         'ready.sh': script('mongodb/ready.sh'),
       },
@@ -191,12 +199,12 @@ export class Mongodb extends BuiltInEngine {
   }
 
   /** User and password are separate variables, because special characters in a URI would have to be escaped. */
-  public clientSettings({ name }: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+  public clientSettings({ name }: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('client');
     const parameters = {
       replicaSet: name,
       authSource: 'admin',
-      tls: request.tls && 'true',
+      tls: client.authority && 'true',
       tlsCAFile: client.authority,
       connectTimeoutMS: CONNECT_TIMEOUT_MS,
     };
@@ -214,6 +222,7 @@ export class Mongodb extends BuiltInEngine {
         MONGODB_PASSWORD: client.password,
       },
       url: { scheme: 'mongodb', path: [client.database], parameters },
+      verifiedBy: ['url', 'variables'],
     };
   }
 
@@ -222,7 +231,7 @@ export class Mongodb extends BuiltInEngine {
     const password = credentialsOf(request).envValue('exporter-password');
     workload.containers[0].env.addVariable('EXPORTER_PASSWORD', password);
     // The server is in the same pod, so its certificate need not be verified.
-    const encryption = request.tls ? '?tls=true&tlsInsecure=true' : '';
+    const encryption = demandsTls(request) ? '?tls=true&tlsInsecure=true' : '';
     return addExporter(workload, {
       image: this.options.exporterImage ?? HELPERS.mongodbExporter.image,
       args: ['--collector.diagnosticdata', '--collector.replicasetstatus'],
@@ -240,6 +249,8 @@ export class Mongodb extends BuiltInEngine {
       'net.bindIpAll': 'true',
       'security.keyFile': '/tmp/key',
       ...(request.tls ? ENCRYPTION : {}),
+      // The server can then join members without TLS. start.sh raises the mode when there are none.
+      ...(request.generatedCertificate && { 'net.tls.mode': 'allowTLS' }),
       ...cacheSize(request),
       ...oplogSize(request),
       ...checkpointPeriod(request),

@@ -3,7 +3,8 @@
 # accounts.js for each change. As the primary, it removes the members that a lower `replicas` has stopped.
 #
 # Variables: HOST (the DNS name of this server), POD_NAME, POD_IP, KEY, CERTIFICATES (empty without encryption),
-# EXPORTER_PASSWORD with metrics. Arguments: those of mongod. Values: replicas_file, data_folder, empty_port.
+# TLS_OPTIONAL with an issued certificate, EXPORTER_PASSWORD with metrics.
+# Arguments: those of mongod. Values: replicas_file, data_folder, empty_port.
 
 set -eu
 umask 077
@@ -109,6 +110,11 @@ while sleep 10; do remove_former_members || true; done &
   [ -z "${EXPORTER_PASSWORD:-}" ] || until shell --nodb "$here/exporter.js"; do sleep 5; done
   watch_accounts role apply
 } &
+if [ -n "${TLS_OPTIONAL:-}" ] && all_offer_tls; then
+  set -- "$@" --tlsMode=preferTLS
+elif [ -n "${TLS_OPTIONAL:-}" ]; then
+  until all_offer_tls && [ -e /tmp/is-member ] && shell --nodb "$here/prefer-tls.js"; do sleep 10; done &
+fi
 watch_staleness &
 watch_volume "$data_folder" mongod
 trap delete_stale_data EXIT

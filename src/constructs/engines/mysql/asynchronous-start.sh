@@ -3,7 +3,7 @@
 # created it. The image of MySQL 5.7 has bash 4.2, and a `sync` without options.
 #
 # Variables: MYSQL_HOME, POD_NAME, DATABASE (prefix of pod names), SERVICE, DATA (the data folder), PASSWORD, METRICS
-# with an exporter, LOG_BYTES (optional). Values: replication_user, local_user, log_table, and those of `Dialect` in
+# with an exporter, and optionally CERTIFICATES and LOG_BYTES. Values: replication_user, local_user, log_table, and those of `Dialect` in
 # dialects.ts. Arguments: options of the server.
 
 set -eo pipefail
@@ -12,6 +12,7 @@ set -eo pipefail
 #include ../../scripts/library/refuse.sh
 #include ../../toolkit/server/watch-volume.sh
 #include ../../toolkit/bootstrap/may-found.sh
+#include ../../toolkit/tls/watch-certificates.sh
 #include other-data.sh
 #include passwords.sh
 #include own-session.sh
@@ -113,8 +114,10 @@ apply() {
   if [ -e "$here/replica.sh" ]; then bash "$here/replica.sh" admit || return; fi
   bash "$here/databases.sh" "$client" "$replication_user"
 }
+if [ "$client" = mysql ]; then reload='ALTER INSTANCE RELOAD TLS'; else reload='FLUSH LOCAL SSL'; fi
 {
   export MYSQL_HOME=/tmp/local
+  watch_certificates "$client" -e "$reload"
   until "$client" -e '' 2> /dev/null; do sleep 1; done
   rm -f /tmp/local/waits
   remove_placeholder

@@ -15,6 +15,7 @@ import {
   addMysqlExporter,
   backupScript,
   encryption,
+  issuanceWith,
   LOCAL_USER,
   mysqlAccounts,
   probes,
@@ -35,7 +36,7 @@ import { backupTask } from '../../toolkit/dumps/backup-task';
 import { clientPorts, officialImage } from '../../toolkit/images/official-image';
 import { isAtLeast, requireRelease } from '../../toolkit/images/release';
 import { ACCOUNTS, accountsVolume, credentialsOf } from '../../toolkit/logins/credentials';
-import { addServer } from '../../toolkit/server/server';
+import { CERTIFICATES, addServer } from '../../toolkit/server/server';
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
@@ -45,6 +46,7 @@ import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { withLockTimeout } from './lock-timeout';
+import { Issuance } from '../../model/contract/issuance';
 
 const PORT = clientPorts('mysql').client;
 const REPLICATION = { replication_user: 'replicator', log_table: 'mysql.cdk8s_stateful_logs' };
@@ -112,6 +114,8 @@ export class AsynchronousMysql extends BuiltInEngine {
   public readonly terminationGracePeriod = Duration.minutes(5);
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
+  public readonly reloadsCertificates: boolean;
 
   private readonly product: Product;
   private readonly options: MariadbOptions;
@@ -123,6 +127,9 @@ export class AsynchronousMysql extends BuiltInEngine {
     this.product = PRODUCTS[name];
     this.options = options;
     this.image = `${name}:${options.version}`;
+    // Before 8.0.16, MySQL has no statement for that.
+    this.reloadsCertificates = name === 'mariadb' || isAtLeast(options.version, [8, 1]) || options.version === '8.0';
+    this.issuance = issuanceWith(options.configuration);
     this.securityContext = officialImage(name).securityContext;
   }
 
@@ -163,6 +170,7 @@ export class AsynchronousMysql extends BuiltInEngine {
       ports: { mysql: PORT },
       environment: {
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName, DATA: datadir, MYSQL_HOME: SCRIPTS }),
+        ...(request.tls && this.reloadsCertificates && values({ CERTIFICATES })),
         PASSWORD: credentials.envValue('password'),
         ...(hasReplicas ? { REPLICATION_PASSWORD: credentials.envValue('replication-password') } : {}),
         ...(this.limitsLogs && values({ LOG_BYTES: String(logBytes(request)) })),

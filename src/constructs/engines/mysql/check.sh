@@ -1,9 +1,11 @@
 #!/bin/bash
 # Tries each declared login, as an application would.
 
-#include client-options.sh
 #include ../../toolkit/logins/check-logins.sh
-ask() { MYSQL_PWD=$password timeout 10 "$client" "${options[@]}" "--user=$user" "--database=$database" -NBe "$1"; }
+ask() {
+  #include client-options.sh
+  MYSQL_PWD=$password timeout 10 "$client" "${options[@]}" "--user=$user" "--database=$database" -NBe "$1"
+}
 
 # MariaDB lets an expired login in, and refuses its statements. The limit of a user is for its application.
 log_in() { ask 'DO 1'; }

@@ -31,6 +31,8 @@ export const mysqlSettings = (server: string, host: string, client: Client): Cli
     MYSQL_CA_FILE: client.authority,
   },
   url: { ...urlOf(server, client), path: [client.database] },
+  // No URL suits all drivers, and none of them reads a variable.
+  verifiedBy: client.driver === undefined || urlOf(server, client).toVerify ? [] : ['url'],
 });
 
 /** @param server `mysql` or `mariadb`. Each has a JDBC driver of its own */

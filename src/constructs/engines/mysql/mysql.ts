@@ -7,6 +7,7 @@ import {
   addMysqlExporter,
   backupScript,
   encryption,
+  issuanceWith,
   EXPORTER_ACCOUNT,
   mysqlAccounts,
   probes,
@@ -36,6 +37,8 @@ import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { withLockTimeout } from './lock-timeout';
+import { Issuance } from '../../model/contract/issuance';
+import { demandsTls } from '../../toolkit/tls/issuance';
 
 /** The proxy, which forwards to the primary, has the default port of MySQL, because most clients need the primary. */
 const PROXY_PORT = clientPorts('mysql').client;
@@ -129,11 +132,13 @@ export class Mysql extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: MysqlOptions) {
     super();
     this.image = `mysql:${options.version}`;
+    this.issuance = issuanceWith(options.configuration);
   }
 
   public clientServices(_request: DatabaseRequest): ClientService[] {
@@ -330,9 +335,9 @@ const groupName = (workload: StatefulWorkload): string =>
     .toString('hex')
     .replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-8$3-8$4-');
 
-/** With certificates, the members verify each other. */
-function verification({ tls }: DatabaseRequest): { [name: string]: string } {
-  if (!tls) return {};
+/** With the program's certificate, the members verify each other. An issued one has to reach a running group in a rollout. */
+function verification(request: DatabaseRequest): { [name: string]: string } {
+  if (!demandsTls(request)) return {};
   return {
     // Without the host name: OpenSSL rejects wildcards with few dots, such as `*.shop-headless`.
     group_replication_ssl_mode: 'VERIFY_CA',

@@ -14,6 +14,8 @@ import { CERTIFICATES, Server, startupAttempts } from '../../toolkit/server/serv
 import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { warn } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { demandsTls, unlessOwnTls } from '../../toolkit/tls/issuance';
 
 /** The account of the exporter. It has no password: the server checks the system user at its socket. */
 export const EXPORTER_ACCOUNT = 'nobody@localhost';
@@ -72,15 +74,18 @@ export function addMysqlExporter(workload: StatefulWorkload, image: string | und
  * Settings of MySQL and MariaDB for encryption. By default, each server creates a certificate that clients cannot
  * verify.
  */
-export function encryption({ tls }: DatabaseRequest): { [name: string]: string } {
-  if (!tls) return {};
+export function encryption(request: DatabaseRequest): { [name: string]: string } {
+  if (!request.tls) return {};
   return {
     ssl_ca: `${CERTIFICATES}/ca.crt`,
     ssl_cert: `${CERTIFICATES}/tls.crt`,
     ssl_key: `${CERTIFICATES}/tls.key`,
-    require_secure_transport: 'ON',
+    ...(demandsTls(request) && { require_secure_transport: 'ON' }),
   };
 }
+
+export const issuanceWith = (configuration: object = {}): Issuance | undefined =>
+  unlessOwnTls(Object.keys(configuration), /^(loose[-_])?(skip[-_])?ssl([-_](ca|cert|key))?$/i, { isOptional: true });
 
 /**
  * With a binary log or Galera, only root may create triggers and functions. That guards replicas that repeat

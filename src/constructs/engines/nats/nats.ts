@@ -24,6 +24,9 @@ import { UNPRIVILEGED, values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { unlessOwnTls } from '../../toolkit/tls/issuance';
+import { NODE_CA_VARIABLE } from '../../toolkit/logins/variables';
 
 const CLIENT_PORT = clientPorts('nats').client;
 const CLUSTER_PORT = memberPorts('nats').cluster;
@@ -101,11 +104,14 @@ export class Nats extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = { user: 1000, group: 1000, fsGroup: 1000 };
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: NatsOptions) {
     super();
     this.image = `nats:${options.version}`;
+    const issuance = { isOptional: true, needsFullStop: true } as const;
+    this.issuance = unlessOwnTls(Object.keys(options.configuration ?? {}), /^(tls|allow_non_tls)$/i, issuance);
   }
 
   public checkDriver(where: IConstruct, { url }: ConnectOptions): void {
@@ -221,7 +227,7 @@ export class Nats extends BuiltInEngine {
 
   public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('client');
-    const scheme = request.tls ? 'tls' : 'nats';
+    const scheme = client.authority ? 'tls' : 'nats';
     const login = { NATS_USER: client.user, NATS_PASSWORD: client.password };
     return {
       host,
@@ -233,6 +239,9 @@ export class Nats extends BuiltInEngine {
       },
       url: { scheme },
       besideUrl: client.driver === Driver.NODE ? login : undefined,
+      // The clients for Node use TLS whenever a server offers it.
+      caVariables: () => (request.generatedCertificate ? [NODE_CA_VARIABLE] : []),
+      verifiedBy: client.driver === Driver.NODE ? ['url', 'variables'] : [],
     };
   }
 
@@ -333,7 +342,7 @@ function configurationFile(
 port: ${CLIENT_PORT}
 http_port: ${MONITOR_PORT}
 lame_duck_duration: 30s
-${files('')}
+${files('')}${request.generatedCertificate ? '\nallow_non_tls: true' : ''}
 
 jetstream {
   store_dir: ${DATA}/jetstream

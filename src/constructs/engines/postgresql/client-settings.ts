@@ -2,6 +2,7 @@ import { PORT } from './paths';
 import { Client, ClientSettings, UrlParts } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { Driver } from '../../model/options/connect-options';
+import { NODE_CA_VARIABLE } from '../../toolkit/logins/variables';
 
 /** Seconds. Packets to a deleted pod are dropped, and without a limit the kernel tries for two minutes. */
 const CONNECT_TIMEOUT = '10';
@@ -10,7 +11,10 @@ const CONNECT_TIMEOUT = '10';
 export function postgresqlSettings(request: DatabaseRequest, client: Client): ClientSettings {
   const { authority, driver } = client;
   const host = client.host('read-write');
-  const sslmode = request.tls && (authority ? 'verify-full' : 'require');
+  const sslmode = authority && 'verify-full';
+  // No URL with the CA suits all drivers, and one that the program has not named got the issued certificate unasked.
+  const isForAll = request.generatedCertificate && driver === undefined && client.takesVariables;
+  const ofDrivers = isForAll ? [NODE_CA_VARIABLE] : [];
   const encryption = { PGSSLMODE: sslmode, PGSSLROOTCERT: authority };
   return {
     host,
@@ -24,16 +28,18 @@ export function postgresqlSettings(request: DatabaseRequest, client: Client): Cl
       ...encryption,
       PGPASSWORD: client.password,
     },
+    caVariables: (form) => (!authority ? [] : form !== 'url' || isForAll ? ['PGSSLROOTCERT', ...ofDrivers] : []),
+    verifiedBy: driver === Driver.JDBC ? ['url'] : ['url', 'variables'],
     // postgres.js 3 reads PGSSL in place of PGSSLMODE.
     driverDefaults: {
       ...encryption,
-      PGSSL: driver === Driver.NODE ? sslmode : undefined,
+      PGSSL: driver === Driver.NODE || isForAll ? sslmode : undefined,
       PGCONNECT_TIMEOUT: CONNECT_TIMEOUT,
     },
     url: {
       scheme: driver === Driver.JDBC ? 'jdbc:postgresql' : 'postgresql',
       path: [client.database],
-      parameters: urlParameters(client, sslmode),
+      parameters: urlParameters(isForAll ? { ...client, authority: undefined } : client, sslmode),
     },
   };
 }

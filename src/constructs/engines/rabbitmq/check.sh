@@ -2,7 +2,7 @@
 # Tries each declared login: it opens the virtual host in AMQP 0-9-1, for which the image has no client. Users are the
 # same on all servers. https://www.rabbitmq.com/amqp-0-9-1-reference
 #
-# Variables: HOST, PORT, CERTIFICATES (empty without encryption).
+# Variables: HOST, PORT, TLS_PORT, CERTIFICATES (empty without encryption).
 
 set -eu
 export LC_ALL=C
@@ -28,8 +28,9 @@ requests() {
 }
 
 exchange() {
-  if [ -n "$CERTIFICATES" ]; then
-    timeout 10 openssl s_client -quiet -verify_quiet -verify_return_error -CAfile "$CERTIFICATES/ca.crt" -connect "$HOST:$PORT"
+  # A CA that the database issues is missing until all servers have its certificate.
+  if [ -e "$CERTIFICATES/ca.crt" ]; then
+    timeout 10 openssl s_client -quiet -verify_quiet -verify_return_error -CAfile "$CERTIFICATES/ca.crt" -connect "$HOST:$TLS_PORT"
   else
     timeout 10 bash -c 'exec 3<> "/dev/tcp/$HOST/$PORT" && cat >&3 && cat <&3'
   fi
@@ -41,7 +42,7 @@ log_in() {
     *"$(method 0029 00)"*) return 0 ;;
     *"000a001e"*) echo 'The user may not open this virtual host.' ;;
     ?*) echo 'The server rejects the password.' ;;
-    *) echo "$HOST:$PORT does not answer." ;;
+    *) echo "$HOST does not answer." ;;
   esac
   return 1
 }

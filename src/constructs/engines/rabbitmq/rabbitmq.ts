@@ -21,12 +21,16 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { demandsTls, unlessOwnTls } from '../../toolkit/tls/issuance';
+import { Driver } from '../../model/options/connect-options';
 
 const IMAGE = officialImage('rabbitmq');
 const { epmd: EPMD_PORT, distribution: DISTRIBUTION_PORT } = memberPorts('rabbitmq');
 const PORT = clientPorts('rabbitmq').client;
 const TLS_PORT = clientPorts('rabbitmq').tls;
 const MANAGEMENT_PORT = clientPorts('rabbitmq').management;
+const MANAGEMENT_TLS_PORT = 15671;
 const METRICS_PORT = 15692;
 /** A server without data announces that at this port. */
 const EMPTY_PORT = 25670;
@@ -75,17 +79,21 @@ export class Rabbitmq extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
 
   constructor(private readonly options: RabbitmqOptions) {
     super();
     this.image = `rabbitmq:${options.version}`;
+    const own = /^(listeners\.ssl|ssl_options|management\.ssl)\b/;
+    this.issuance = unlessOwnTls(Object.keys(options.configuration ?? {}), own, { isOptional: true });
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {
+    const offered = (tlsPort: number) => (request.generatedCertificate ? { tlsPort } : {});
     return [
-      { name: 'client', port: clientPort(request), portName: 'amqp' },
-      { name: 'management', port: MANAGEMENT_PORT },
+      { name: 'client', port: clientPort(request), portName: 'amqp', ...offered(TLS_PORT) },
+      { name: 'management', port: MANAGEMENT_PORT, ...offered(MANAGEMENT_TLS_PORT) },
     ];
   }
 
@@ -109,6 +117,7 @@ export class Rabbitmq extends BuiltInEngine {
         empty: EMPTY_PORT,
         management: MANAGEMENT_PORT,
         metrics: METRICS_PORT,
+        ...(request.generatedCertificate && { 'amqps': TLS_PORT, 'management-tls': MANAGEMENT_TLS_PORT }),
       },
       environment: {
         ...values({
@@ -159,9 +168,9 @@ export class Rabbitmq extends BuiltInEngine {
     server.mount(ACCOUNTS, accountsVolume(workload, request, []), { readOnly: true });
   }
 
-  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('client');
-    const port = clientPort(request);
+    const port = client.authority ? TLS_PORT : PORT;
     return {
       host,
       port,
@@ -175,10 +184,11 @@ export class Rabbitmq extends BuiltInEngine {
       },
       // https://www.rabbitmq.com/docs/uri-query-parameters
       url: {
-        scheme: request.tls ? 'amqps' : 'amqp',
+        scheme: client.authority ? 'amqps' : 'amqp',
         path: [client.database],
         parameters: { cacertfile: client.authority },
       },
+      verifiedBy: client.driver === Driver.NODE ? ['url'] : [],
     };
   }
 
@@ -200,7 +210,7 @@ export class Rabbitmq extends BuiltInEngine {
 
   public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const check = clientTask(workload, request, script('rabbitmq/check.sh'), 'client');
-    const environment = { ...check.environment, ...values({ PORT: String(clientPort(request)) }) };
+    const environment = { ...check.environment, ...values({ PORT: String(PORT), TLS_PORT: String(TLS_PORT) }) };
     return { naming: RABBITMQ_NAMING, access: [Access.OWNER], check: { ...check, environment } };
   }
 
@@ -210,12 +220,19 @@ export class Rabbitmq extends BuiltInEngine {
     text: string,
     variables: { [name: string]: string },
   ): DatabaseTask {
-    const URL = `${request.tls ? 'https' : 'http'}://${workload.name}-management:${MANAGEMENT_PORT}`;
+    const host = `${workload.name}-management`;
+    const plain = `http://${host}:${MANAGEMENT_PORT}`;
+    const URL = request.tls ? `https://${host}:${managementTlsPort(request)}` : plain;
     return {
       image: this.options.backupImage ?? HELPERS.curl.image,
       command: ['sh', '-c', text],
       environment: {
-        ...values({ NAME: workload.name, URL, ...variables }),
+        ...values({
+          NAME: workload.name,
+          URL,
+          ...(request.generatedCertificate && { PLAIN_URL: plain }),
+          ...variables,
+        }),
         ...(request.tls ? values({ CURL_CA_BUNDLE: `${CERTIFICATES}/ca.crt` }) : {}),
         PASSWORD: credentialsOf(request).envValue('password'),
       },
@@ -224,9 +241,10 @@ export class Rabbitmq extends BuiltInEngine {
   }
 }
 
-function clientPort({ tls }: DatabaseRequest): number {
-  return tls ? TLS_PORT : PORT;
-}
+const clientPort = (request: DatabaseRequest): number => (demandsTls(request) ? TLS_PORT : PORT);
+
+const managementTlsPort = (request: DatabaseRequest): number =>
+  demandsTls(request) ? MANAGEMENT_PORT : MANAGEMENT_TLS_PORT;
 
 function defaults(request: DatabaseRequest): { [name: string]: string } {
   const memory = plannedMemory(request);
@@ -243,7 +261,7 @@ function defaults(request: DatabaseRequest): { [name: string]: string } {
     // Let `admin` log in from other pods.
     'loopback_users': 'none',
     ...(memory ? { total_memory_available_override_value: `${memory}MiB` } : {}),
-    ...(request.tls ? encryption() : {}),
+    ...(request.tls ? encryption(request) : {}),
   };
 }
 
@@ -269,17 +287,17 @@ function diskLimits(request: DatabaseRequest, own: { [name: string]: string }): 
 }
 
 /** https://www.rabbitmq.com/docs/ssl */
-function encryption(): { [name: string]: string } {
+function encryption(request: DatabaseRequest): { [name: string]: string } {
   const files = (prefix: string) => ({
     [`${prefix}.cacertfile`]: `${CERTIFICATES}/ca.crt`,
     [`${prefix}.certfile`]: `${CERTIFICATES}/tls.crt`,
     [`${prefix}.keyfile`]: `${CERTIFICATES}/tls.key`,
   });
   return {
-    'listeners.tcp': 'none',
+    ...(demandsTls(request) ? { 'listeners.tcp': 'none' } : { 'management.tcp.port': String(MANAGEMENT_PORT) }),
     'listeners.ssl.default': String(TLS_PORT),
     ...files('ssl_options'),
-    'management.ssl.port': String(MANAGEMENT_PORT),
+    'management.ssl.port': String(managementTlsPort(request)),
     ...files('management.ssl'),
   };
 }

@@ -26,6 +26,7 @@ import { values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
 
 const PORT = clientPorts('elasticsearch').client;
 const METRICS_PORT = 9114;
@@ -141,7 +142,7 @@ export class Search extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly supportsTls: boolean = true;
   public readonly reloadsCertificates: boolean;
-  public readonly issuesCertificate: boolean;
+  declare public readonly issuance?: Issuance;
   public readonly supportsZones: boolean = true;
 
   private readonly officialImage: OfficialImage;
@@ -157,7 +158,7 @@ export class Search extends BuiltInEngine {
     this.image = `${product.image}:${options.version}`;
     this.reloadsCertificates = isAtLeast(options.version, product.reload.since);
     // Nothing would restart an earlier release for a renewal.
-    this.issuesCertificate = this.reloadsCertificates && this.profile.requiresCredentials;
+    if (this.reloadsCertificates && this.profile.requiresCredentials) this.issuance = {};
     this.officialImage = officialImage(product.image);
     this.securityContext = this.officialImage.securityContext;
   }

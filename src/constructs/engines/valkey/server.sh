@@ -1,7 +1,7 @@
 # The parts of a start that all servers have.
 #
 # Values: lines_file (the lines of the user, if there are any).
-# Also uses the variables CERTIFICATES, DATA, server and, with Sentinel, replaceable (the name of the server's process),
+# Also uses the variables DATA, TLS_PORT (if it has a second port), certificate_folder, server and, with Sentinel, replaceable (the name of the server's process),
 # and the functions acl_rules, declared, listen_settings,
 # send_command, supervise, watch_accounts and watch_certificates.
 
@@ -37,7 +37,14 @@ repair_log() {
   done
 }
 
-reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
+reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$certificate_folder/tls.crt")" = OK ]; }
+
+# See offered-tls.ts.
+offered_settings() {
+  if [ -z "${TLS_PORT:-}" ]; then return 0; fi
+  printf '%s\n' "tls-port $TLS_PORT" "tls-cert-file $certificate_folder/tls.crt" "tls-key-file $certificate_folder/tls.key" \
+    'tls-auth-clients no'
+}
 
 # run_server LINES ARGUMENT... starts the server, with more lines in its configuration file. It needs `apply_accounts`.
 run_server() {
@@ -47,6 +54,7 @@ run_server() {
   applied_rules=$(acl_rules)
   {
     listen_settings 6379
+    offered_settings
     printf '%s\n' "dir $DATA" "$1"
     { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
     printf '%s\n' "$applied_rules" | sed -n 's/^./user &/p'

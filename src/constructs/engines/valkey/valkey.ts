@@ -27,6 +27,10 @@ import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { harmfulSettings, needsCertificate, needsStandbys } from '../../toolkit/server/needs';
+import { Issuance } from '../../model/contract/issuance';
+import { unlessOwnTls } from '../../toolkit/tls/issuance';
+import { offerTls, PROXY_TLS_PORT, TLS_PORT, withoutIssued } from './offered-tls';
+import { Driver } from '../../model/options/connect-options';
 
 /** Options of `Engine.valkey` and `Engine.redis`. */
 export interface ValkeyOptions {
@@ -138,6 +142,7 @@ export class Valkey extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
   public readonly cacheMemory?: Size;
   public readonly isCache: boolean;
@@ -153,17 +158,21 @@ export class Valkey extends BuiltInEngine {
     this.cacheMemory = options.cacheMemory;
     this.isCache = mayDropData(options);
     this.image = `${product === 'valkey' ? 'valkey/valkey' : product}:${options.version}`;
+    const settings = [...Object.keys(options.configuration ?? {}), ...(options.configurationLines ?? [])];
+    this.issuance = unlessOwnTls(settings, /^[ \t]*tls-(port|cert-file)\b/im, { isOptional: true });
     this.hasSentinel = options.sentinel ?? !options.standalone;
     this.needsMajority = this.hasSentinel;
     this.readinessModel = this.hasSentinel ? ReadinessModel.MAJORITY : ReadinessModel.ORDINAL_0;
   }
 
   /** With Sentinel the primary can change, so clients ask for it, or go through the proxy. */
-  public clientServices(_request: DatabaseRequest): ClientService[] {
-    const readWrite = { name: 'read-write', port: PORT, portName: this.applicationName };
+  public clientServices({ generatedCertificate }: DatabaseRequest): ClientService[] {
+    const tlsPort = generatedCertificate ? TLS_PORT : undefined;
+    const readWrite = { name: 'read-write', port: PORT, portName: this.applicationName, tlsPort };
     const readOnly = { ...readWrite, name: 'read-only' };
     if (!this.hasSentinel) return [{ ...readWrite, onlyOrdinal0: true }, readOnly];
-    return [{ name: 'sentinel', port: SENTINEL_PORT }, readOnly, { ...readWrite, targetPort: PROXY_PORT }];
+    const ofProxy = { targetPort: PROXY_PORT, tlsTargetPort: tlsPort && PROXY_TLS_PORT };
+    return [{ name: 'sentinel', port: SENTINEL_PORT }, readOnly, { ...readWrite, ...ofProxy }];
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
@@ -181,11 +190,12 @@ export class Valkey extends BuiltInEngine {
     const server = { ...this.options, name, args, hasSentinel, password: passwordOf(workload, request, this.options) };
     if (this.options.standalone) {
       requireAlone(workload, request, this.options);
-      addStandalone(workload, request, server);
-      return;
+      addStandalone(workload, withoutIssued(request), server);
+    } else {
+      addMember(workload, withoutIssued(request), server);
+      if (hasSentinel) addProxy(workload, this.options.proxyImage ?? HELPERS.haproxy.image);
     }
-    addMember(workload, request, server);
-    if (hasSentinel) addProxy(workload, this.options.proxyImage ?? HELPERS.haproxy.image);
+    if (request.generatedCertificate) offerTls(workload, request);
   }
 
   public get profile(): EngineProfile {
@@ -204,12 +214,17 @@ export class Valkey extends BuiltInEngine {
   }
 
   public accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    return valkeyAccounts(workload, request, { hasSentinel: this.hasSentinel, version: this.options.version });
+    return valkeyAccounts(workload, withoutIssued(request), {
+      hasSentinel: this.hasSentinel,
+      version: this.options.version,
+    });
   }
 
   public clientSettings({ name }: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
     const { primaryName = name } = this.options;
-    const scheme = request.tls ? 'rediss' : 'redis';
+    const isSentinel = this.hasSentinel && client.service === 'sentinel';
+    const port = client.authority && request.generatedCertificate ? TLS_PORT : PORT;
+    const scheme = client.authority ? 'rediss' : 'redis';
     const defaultUser = 'default';
     const login = {
       REDIS_PREFIX: `${client.database}:`,
@@ -222,7 +237,7 @@ export class Valkey extends BuiltInEngine {
       REDIS_SENTINEL_PORT: String(SENTINEL_PORT),
       REDIS_MASTER_NAME: primaryName,
     };
-    if (this.hasSentinel && client.service === 'sentinel') {
+    if (isSentinel) {
       const url = { scheme: `${scheme}+sentinel`, path: [primaryName, '0'] };
       return {
         host: sentinel.REDIS_SENTINEL_HOST,
@@ -230,30 +245,33 @@ export class Valkey extends BuiltInEngine {
         variables: { ...sentinel, ...login },
         url,
         defaultUser,
+        hasNoTls: request.generatedCertificate,
       };
     }
     const host = client.host('read-write');
-    const address = { REDIS_HOST: host, REDIS_PORT: String(PORT) };
+    const address = { REDIS_HOST: host, REDIS_PORT: String(port) };
     // An application may ask the Sentinels instead.
-    const hasBoth = this.hasSentinel && client.service === undefined;
+    const hasBoth = this.hasSentinel && client.service === undefined && port === PORT;
     return {
       host,
-      port: PORT,
+      port,
       variables: { ...address, ...(hasBoth && sentinel), ...login },
       url: { scheme },
+      verifiedBy: client.driver === Driver.NODE ? ['url'] : [],
       defaultUser,
     };
   }
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addValkeyExporter(workload, request, this.options.exporterImage);
+    return addValkeyExporter(workload, withoutIssued(request), this.options.exporterImage);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    return this.task(workload, request, script('valkey/backup.sh'));
+    return this.task(workload, withoutIssued(request), script('valkey/backup.sh'));
   }
 
-  public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+  public restore(workload: StatefulWorkload, written: DatabaseRequest): DatabaseTask {
+    const request = withoutIssued(written);
     const task = this.task(workload, request, script('valkey/restore.sh'), scratchVariables(this.options));
     // Its scratch server sends the keys, and cannot use TLS without a certificate.
     return { ...task, mounts: certificates(workload, request, CERTIFICATES) };

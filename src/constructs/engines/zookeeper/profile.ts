@@ -12,7 +12,7 @@ export const ZOOKEEPER_PROFILE: EngineProfile = {
   requiresCredentials: false,
   discoveryService: undefined,
   server: { memory: 512, awaitsLostData: false, restartsForCertificate: false },
-  clients: { drivers: [], hasPooler: false },
+  clients: { drivers: [], hasPooler: false, hasNoRoles: true },
   backups: { method: 'dumps', locksTables: false },
   restore: { checksFirst: false, isInMemory: false, importer: undefined },
   exporter: { signals },

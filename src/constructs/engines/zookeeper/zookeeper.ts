@@ -9,12 +9,15 @@ import { checkTag } from '../../toolkit/images/release';
 import { configuration } from '../../toolkit/server/configuration';
 import { CERTIFICATES, members } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
-import { certificates, mountCertificates } from '../../toolkit/tls/certificates';
+import { certificates, clientFiles, mountCertificates } from '../../toolkit/tls/certificates';
 import { refuse, warn } from '../../validation/refuse';
 import { UNPRIVILEGED, values } from '../../workload/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { Issuance } from '../../model/contract/issuance';
+import { unlessOwnTls } from '../../toolkit/tls/issuance';
+import { Client, ClientSettings } from '../../model/contract/client';
 
 const CLIENT_PORT = clientPorts('zookeeper').client;
 const SECURE_CLIENT_PORT = 2281;
@@ -79,6 +82,7 @@ export class Zookeeper extends BuiltInEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean;
 
   constructor(private readonly options: ZookeeperOptions = {}) {
@@ -86,9 +90,13 @@ export class Zookeeper extends BuiltInEngine {
     this.image = `zookeeper:${options.version ?? '3.9'}`;
     // Before 3.9, the port for clients keeps its first certificate.
     this.reloadsCertificates = !/^3\.[0-8]\b/.test(options.version ?? '');
+    const issuance = { needsFullStop: true, hasClientCertificate: true } as const;
+    this.issuance = unlessOwnTls(Object.keys(options.configuration ?? {}), /^(ssl|secureClientPort)/, issuance);
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {
+    // The first port stays for the running clients of servers that do not have the certificate yet.
+    if (request.generatedCertificate) return [{ name: 'client', port: CLIENT_PORT, tlsPort: SECURE_CLIENT_PORT }];
     return [{ name: 'client', port: clientPort(request) }];
   }
 
@@ -98,8 +106,8 @@ export class Zookeeper extends BuiltInEngine {
       refuse(
         workload,
         'ZooKeeper is to have generated passwords',
-        'its servers ask for none, so everybody who can reach them could still connect',
-        'Leave credentials out, name the clients, and let applications protect their nodes with ACLs',
+        'its servers ask for none',
+        'Leave credentials out: clients log in with the certificate that connect gives them',
       );
     }
     const { storage, storageClassName } = request;
@@ -152,6 +160,19 @@ export class Zookeeper extends BuiltInEngine {
         kplus.Volume.fromEmptyDir(workload, 'Keystore', 'keystore', { medium: kplus.EmptyDirMedium.MEMORY }),
       );
     }
+  }
+
+  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    const [host, port] = [client.host('client'), clientPort(request)];
+    const { certificate, key, keystore } = clientFiles(client);
+    const variables = {
+      ZOOKEEPER_SERVERS: `${host}:${port}`,
+      ZOOKEEPER_CA_FILE: client.authority,
+      ZOOKEEPER_CERT_FILE: certificate,
+      ZOOKEEPER_KEY_FILE: key,
+      CLIENT_JVMFLAGS: keystore && javaFlags(keystore, client.authority!),
+    };
+    return { host, port, variables };
   }
 
   /** The server exports metrics itself, at the port that `settings` sets. */
@@ -249,7 +270,7 @@ function settings(request: DatabaseRequest, keystore: string): { [name: string]:
           'metricsProvider.httpPort': String(METRICS_PORT),
         }
       : {}),
-    ...(request.tls ? encryption(keystore) : {}),
+    ...(request.tls ? encryption(request, keystore) : {}),
   };
 }
 
@@ -257,7 +278,7 @@ function settings(request: DatabaseRequest, keystore: string): { [name: string]:
  * Encrypts connections between servers and from clients:
  * https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_authOptions
  */
-function encryption(keystore: string): { [name: string]: string } {
+function encryption({ generatedCertificate }: DatabaseRequest, keystore: string): { [name: string]: string } {
   const stores = (prefix: string) => ({
     [`${prefix}.keyStore.location`]: keystore,
     [`${prefix}.trustStore.location`]: `${CERTIFICATES}/ca.crt`,
@@ -275,9 +296,23 @@ function encryption(keystore: string): { [name: string]: string } {
     // Servers would look up the name of a peer by its address, and the addresses of pods have no names. A certificate
     // of the same authority is enough.
     'ssl.quorum.hostnameVerification': 'false',
-    // Clients need no certificate. They can use the authentication of ZooKeeper.
-    'ssl.clientAuth': 'none',
+    // The program's own issuer may give clients no certificate. They can use the authentication of ZooKeeper.
+    'ssl.clientAuth': generatedCertificate ? 'need' : 'none',
   };
+}
+
+/** The system properties with which the client for Java uses TLS. zkCli.sh reads them from CLIENT_JVMFLAGS. */
+function javaFlags(keystore: string, authority: string): string {
+  const properties = {
+    'client.secure': 'true',
+    'clientCnxnSocket': 'org.apache.zookeeper.ClientCnxnSocketNetty',
+    'ssl.keyStore.location': keystore,
+    'ssl.trustStore.location': authority,
+    'ssl.trustStore.type': 'PEM',
+  };
+  return Object.entries(properties)
+    .map(([name, value]) => `-Dzookeeper.${name}=${value}`)
+    .join(' ');
 }
 
 /** The settings in one line, as the image expects them in ZOO_CFG_EXTRA. */

@@ -6,6 +6,8 @@ export interface Login {
   readonly user: string;
   /** The Secret with the `LOGIN_KEYS`, in the namespace of the servers. */
   readonly secretName: string;
+  /** Whether that Secret has a client certificate with its CA instead. Such a login has no database and no user. */
+  readonly isCertificate?: boolean;
 }
 
 /** A login, and the way from the pods of one workload to the servers. */
@@ -17,6 +19,8 @@ export interface Client {
   readonly host: (service: string) => string;
   /** The path of the certificate of the servers' authority, if the pods mount it. */
   readonly authority?: string;
+  /** Whether the pods can get `caVariables`. The users of a connection Secret cannot. */
+  readonly takesVariables?: boolean;
   readonly driver?: Driver;
   /** The Service that the user has chosen. */
   readonly service?: string;
@@ -52,6 +56,12 @@ export interface ClientSettings {
   readonly driverDefaults?: { readonly [name: string]: string | undefined };
   /** Variables for drivers that ignore the login in a URL. A container's own value wins. */
   readonly besideUrl?: ClientSettings['variables'];
+  /** The variables from which drivers read the path of the CA, beside a URL, the application's own names or `variables`. */
+  readonly caVariables?: (form: 'url' | 'names' | 'variables') => readonly string[];
+  /** Whether this Service lacks the TLS that others of the database offer. */
+  readonly hasNoTls?: boolean;
+  /** The forms with which the driver verifies the servers, without any code of the application. */
+  readonly verifiedBy?: readonly ('url' | 'variables')[];
   /** Undefined if the drivers of the engine take no URL with a password. */
   readonly url?: UrlParts;
 }

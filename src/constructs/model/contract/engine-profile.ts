@@ -15,7 +15,7 @@ export interface EngineProfile {
     readonly restartsForCertificate: boolean;
   };
   /** `drivers` are those that have run against it: test/application/drivers.suite.ts, and test/applications. */
-  readonly clients: { readonly drivers: readonly Driver[]; readonly hasPooler: boolean };
+  readonly clients: { readonly drivers: readonly Driver[]; readonly hasPooler: boolean; readonly hasNoRoles?: true };
   readonly backups: {
     /** For a bucket. The servers themselves write `snapshots` to a shared PVC, and `continuous` backups to the bucket. */
     readonly method: 'none' | 'dumps' | 'snapshots' | 'continuous';

@@ -58,6 +58,13 @@ export interface DatabaseRequest {
   readonly tls?: kplus.ISecret;
 
   /**
+   * Whether the database issues that certificate itself. It does so only for the engines of this library.
+   *
+   * @default false
+   */
+  readonly generatedCertificate?: boolean;
+
+  /**
    * The way in which servers learn their zones. Undefined unless the engine sets `supportsZones`.
    *
    * @default - they do not

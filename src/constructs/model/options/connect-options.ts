@@ -58,21 +58,21 @@ export interface VariableNames {
   readonly password?: string;
 
   /**
-   * The variable for the path of the CA certificate. It is left out while the servers have no certificate.
+   * The variable for the path of the CA certificate. It is left out for a connection without TLS.
    *
    * @default - none
    */
   readonly caFile?: string;
 
   /**
-   * The variable for whether to encrypt: `true` while the servers have a certificate, and otherwise `false`.
+   * The variable for whether to encrypt: `true` for a connection with TLS, and otherwise `false`.
    *
    * @default - none
    */
   readonly tls?: string;
 
   /**
-   * The variable for PostgreSQL's `sslmode`: `verify-full` while the servers have a certificate, and otherwise `disable`.
+   * The variable for PostgreSQL's `sslmode`: `verify-full` for a connection with TLS, and otherwise `disable`.
    *
    * @default - none
    */
@@ -120,15 +120,23 @@ export interface ConditionalSettings extends UrlOptions {
 /** Options for an application that does not read the usual settings of its driver. */
 export interface ApplicationOptions extends UrlOptions {
   /**
-   * Further settings while the servers have a certificate. Write `{}` for an application that needs none, if synthesis
-   * warns of it.
+   * Whether the connection may use the certificate that the database issues. Write `false` for a driver that cannot read
+   * its CA.
+   *
+   * @default true - it does if its settings can make the driver verify the servers. `prove` names the others
+   */
+  readonly tls?: boolean;
+
+  /**
+   * Further settings for TLS. With them, the connection uses TLS whenever the servers have a certificate. Write `{}` for
+   * an application whose code reads the CA.
    *
    * @default - none
    */
   readonly withTls?: ConditionalSettings;
 
   /**
-   * Further settings while the servers have no certificate.
+   * Further settings for a connection without TLS.
    *
    * @default - none
    */
@@ -207,11 +215,18 @@ export interface ConnectionSecretOptions extends UrlOptions {
   readonly driver?: Driver;
 
   /**
-   * The path at which the users of the Secret mount the CA certificate. It is required if the servers have TLS.
+   * The path at which the users of the Secret mount the CA certificate. It is required for TLS.
    *
    * @default - none
    */
   readonly caFile?: string;
+
+  /**
+   * Whether the settings use the TLS that the servers only offer. Write `true` once the pods mount the CA at `caFile`.
+   *
+   * @default - only if the servers demand TLS
+   */
+  readonly tls?: boolean;
 
   /**
    * Whether the address leads to the pooler, if `addPooler` adds a pooler.

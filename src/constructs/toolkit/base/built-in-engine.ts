@@ -4,6 +4,7 @@ import { AccountSupport, ApplicationDatabase, Declared, UnmetNeed } from '../../
 import { Client, ClientSettings } from '../../model/contract/client';
 import { DatabaseEngine } from '../../model/contract/database-engine';
 import { EngineProfile } from '../../model/contract/engine-profile';
+import { Issuance } from '../../model/contract/issuance';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { ArchiveSupport, TaskPlan } from '../../model/contract/task-plan';
 import { ConnectOptions } from '../../model/options/connect-options';
@@ -22,8 +23,8 @@ export abstract class BuiltInEngine extends DatabaseEngine {
   /** Whether the settings let the servers drop any data. */
   public readonly isCache: boolean = false;
 
-  /** Whether the database issues a certificate for itself, unless the program names one. */
-  public readonly issuesCertificate: boolean = false;
+  /** With it, the database issues a certificate for itself, unless the program names one. */
+  public readonly issuance?: Issuance;
 
   /** The entries of the option `databases`, for an engine whose servers create them when they start. */
   public readonly databases?: readonly ApplicationDatabase[];

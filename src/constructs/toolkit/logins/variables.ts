@@ -6,6 +6,8 @@ import { refuse } from '../../validation/refuse';
 import { literal } from '../../workload/container-parts';
 
 export const VARIABLE_NAME = /^[A-Za-z_][\w.-]*$/;
+/** Most drivers for Node take no path of a CA from a URL: https://nodejs.org/api/cli.html#node_extra_ca_certsfile */
+export const NODE_CA_VARIABLE = 'NODE_EXTRA_CA_CERTS';
 export const SETTING_NAMES = [
   'host',
   'port',
@@ -70,7 +72,7 @@ export function addVariables(object: ApiObject, container: Container, variables:
       object,
       `the container '${container.name}' gets the variable ${taken.name} twice`,
       'one value would hide the other',
-      "Remove it from the container. For a second database, write connect(workload, { url: 'OTHER_DATABASE_URL' })",
+      "Remove it from the container. For a second database, write connect(workload, { url: 'OTHER_DATABASE_URL' }), or name its variables",
     );
   }
   container.env = [...variables, ...(container.env ?? [])];

@@ -1,6 +1,8 @@
 import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
+import { Client } from '../../model/contract/client';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
+import { OFFERED_CA } from '../../model/names';
 import { explain } from '../../validation/refuse';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
@@ -44,12 +46,19 @@ export function certificates(workload: StatefulWorkload, { tls }: DatabaseReques
 export function authority(workload: StatefulWorkload, request: DatabaseRequest, path: string): kplus.VolumeMount[] {
   return certificates(workload, request, path).map((mount) => {
     const present = workload.node.tryFindChild(AUTHORITY) as kplus.Volume | undefined;
-    const key = mount.volume._toKube().secret!.items?.find((item) => item.path === CA_FILE)?.key ?? CA_FILE;
+    const renamed = mount.volume._toKube().secret!.items?.find((item) => item.path === CA_FILE)?.key;
+    const key = request.generatedCertificate ? OFFERED_CA : (renamed ?? CA_FILE);
     return {
       ...mount,
       volume: present ?? createVolume(workload, AUTHORITY, request.tls!, { [key]: { path: CA_FILE } }),
     };
   });
+}
+
+/** The paths of an issued client certificate, which is beside its CA. Empty without TLS. */
+export function clientFiles(client: Client): { certificate?: string; key?: string; keystore?: string } {
+  const folder = client.authority?.slice(0, -CA_FILE.length);
+  return folder ? { certificate: `${folder}tls.crt`, key: `${folder}tls.key`, keystore: `${folder}keystore.pem` } : {};
 }
 
 /** Mounts the certificate of the servers, if there is one. */

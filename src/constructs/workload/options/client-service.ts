@@ -18,6 +18,20 @@ export interface ClientService {
   readonly targetPort?: number;
 
   /**
+   * A second port of the Service, for servers that take TLS at another port than connections without it.
+   *
+   * @default - none
+   */
+  readonly tlsPort?: number;
+
+  /**
+   * The port of the pods for `tlsPort`.
+   *
+   * @default - the same as `tlsPort`
+   */
+  readonly tlsTargetPort?: number;
+
+  /**
    * The name of the port.
    *
    * @default - the name of the Service

@@ -8,6 +8,7 @@ import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { POSTGRESQL_NAMING } from '../databases';
 import { PostgresqlOptions } from '../options';
 import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE, SLOT_REPORT_FILE } from '../paths';
+import { demandsTls } from '../../../toolkit/tls/issuance';
 
 /** The script that applies the accounts in the pod of a server. */
 export const accountsScript = (): string =>
@@ -44,7 +45,7 @@ export function postgresqlAccounts(
         PGCONNECT_TIMEOUT: '5',
         PGCLIENTENCODING: 'UTF8',
         ...(isReadOnly ? { IS_READ_ONLY: 'yes' } : {}),
-        ...(request.tls ? { PGSSLMODE: 'require' } : {}),
+        ...(demandsTls(request) ? { PGSSLMODE: 'require' } : {}),
       }),
     },
   };

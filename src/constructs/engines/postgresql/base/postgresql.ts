@@ -35,8 +35,11 @@ import { MAX_WAL_SENDERS, memorySizes, reservedConnections, scratchSettings, set
 import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, SOCKET } from '../paths';
 import { SplitParameters } from '../server/reload';
 import { CREDENTIAL_KEYS, task } from '../task';
+import { Issuance } from '../../../model/contract/issuance';
+import { demandsTls, unlessOwnTls } from '../../../toolkit/tls/issuance';
 
 const METRICS_PORT = 9187;
+const OWN_TLS = /^(ssl(_(cert|key)_file)?|config_file)$/i;
 
 /**
  * The base class of all modes of PostgreSQL. See `Engine.postgresql`, and `Patroni` for the recommended form.
@@ -57,6 +60,7 @@ export abstract class Postgresql extends BuiltInEngine {
   public readonly terminationGracePeriod = Duration.minutes(5);
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly supportsTls: boolean = true;
+  declare public readonly issuance?: Issuance;
   public readonly reloadsCertificates: boolean = true;
 
   protected abstract readonly hasStandbys: boolean;
@@ -66,6 +70,7 @@ export abstract class Postgresql extends BuiltInEngine {
   constructor(protected readonly options: PostgresqlOptions) {
     super();
     this.image = options.failover?.image ?? `postgres:${officialTag(options.version)}`;
+    this.issuance = unlessOwnTls(Object.keys(options.parameters ?? {}), OWN_TLS, { isOptional: true });
     this.hasImageOfUser = options.failover?.image !== undefined;
     this.securityContext = officialImage(isAlpine(options.version) ? 'postgres:alpine' : 'postgres').securityContext;
   }
@@ -196,10 +201,11 @@ export abstract class Postgresql extends BuiltInEngine {
     return postgresqlAccounts(workload, request, this.options);
   }
 
-  private logins(workload: StatefulWorkload, { restore, generatedCredentials, tls }: DatabaseRequest): Logins {
+  private logins(workload: StatefulWorkload, request: DatabaseRequest): Logins {
+    const { restore, generatedCredentials } = request;
     const { superuserAccess = !generatedCredentials } = this.options;
     return {
-      encrypted: tls !== undefined,
+      encrypted: demandsTls(request),
       superuser: restore || superuserAccess,
       backupRole: !superuserAccess,
       localReplication: this.hasStandbys,

@@ -7,6 +7,7 @@
 set -eu
 #include ../../../scripts/library/refuse.sh
 #include ../../../scripts/library/await-server.sh
+#include ../dumps/offered-tls.sh
 #include ../server/own-session.sh
 #include ../server/lift-limits.sh
 #include refuse-aborted-backup.sh

@@ -14,6 +14,7 @@ PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
 #include ../../../toolkit/dumps/backup-after-restore.sh
 #include ../../../scripts/library/await-server.sh
 #include ../../../toolkit/dumps/await-migrations.sh
+#include offered-tls.sh
 #include await-connection.sh
 #include restore-state.sh
 #include yield-to-migrations.sh

@@ -19,8 +19,9 @@ def query(statement, peer=None):
 def zone_of(pod):
     return annotation(pod, ZONE) or pod['metadata'].get('labels', {}).get(ZONE_LABEL)
 
-def has_certificate(pod):
-    return any(volume['name'] == CERTIFICATES_VOLUME for volume in pod['spec']['volumes'])
+def certificate_of(pod):
+    volumes = pod['spec']['volumes']
+    return [volume.get('secret', {}).get('secretName') for volume in volumes if volume['name'] == CERTIFICATES_VOLUME]
 
 def follow_primary():
     if Path(ZONE_FILE).exists():
@@ -32,11 +33,11 @@ def follow_primary():
     # The standby with the highest priority becomes synchronous: _ReplicaList in patroni/postgresql/sync.py.
     if zone_of(pods[POD]):
         settings['tags'] = {'sync_priority': 1 if zone_of(pods[POD]) == zone_of(primary) else 2}
-    # A rollout that adds certificates may reach the primary last. The API server says so, not the peer itself.
+    # A rollout that adds or replaces the certificate may reach the primary last. The API server says so, not the peer itself.
     if 'certfile' in settings['restapi']:
         for use in 'replication', 'rewind':
             login = settings['postgresql']['authentication'][use]
-            login['sslmode'] = 'verify-full' if has_certificate(primary) else 'prefer'
+            login['sslmode'] = 'verify-full' if certificate_of(primary) == certificate_of(pods[POD]) else 'prefer'
 
 # PostgreSQL copies the logical slots that have `failover` to the standbys:
 # https://www.postgresql.org/docs/current/logical-replication-failover.html

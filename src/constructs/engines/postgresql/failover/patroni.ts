@@ -39,6 +39,7 @@ import {
 } from '../paths';
 import { addPatroniCopy, patroniImageOf } from '../server/patroni-copy';
 import { PARAMETER_FILES, SplitParameters, splitParameters } from '../server/reload';
+import { demandsTls } from '../../../toolkit/tls/issuance';
 
 const API_PORT = 8008;
 /** Not `app.kubernetes.io/instance`: Patroni copies the label to its ConfigMaps, and GitOps tools would prune them. */
@@ -260,7 +261,7 @@ export class Patroni extends Postgresql {
       ...TIMEOUTS,
       ...this.continuousBackups(workload, request)?.parameters,
       ...(this.syncsSlots && SLOT_SYNC),
-      ...(!request.tls && { hba_file: `${CONFIGURATION}/${PLAIN_RULES}` }),
+      ...(!demandsTls(request) && { hba_file: `${CONFIGURATION}/${PLAIN_RULES}` }),
     });
   }
 
