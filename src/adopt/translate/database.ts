@@ -72,6 +72,8 @@ export function translateDatabase(
     labels: unlessEmpty(without(withoutOwner(podLabels(set.raw)), Object.keys(selector ?? {}))),
     service: governing === undefined ? undefined : call('GoverningService.create', { name: governing }),
     credentials: passwords && call('Credentials.fromSecretName', passwords.secret, passwords.renamed),
+    // The migration changes no connection. Without this line, a later rollout adds the certificate.
+    tls: certificate || asDatabase.props?.tlsSecretName ? undefined : false,
     tlsSecretName: certificate?.secret,
     // With tlsSecretKeys, the servers get only the files that it names.
     tlsSecretKeys: certificate?.renamed && certificate.keys,

@@ -98,7 +98,9 @@ export function awaitedRestore(context: ExistingPod, set: string): Cause | undef
 }
 
 /** The names of the Secrets that the pod for accounts writes. */
-const GENERATED = linear(/^(?<set>.+?)-(?:login-.+|accounts(?:-copies)?|pooler-logins|credentials)$/);
+const GENERATED = linear(
+  /^(?<set>.+?)-(?:login-.+|accounts(?:-copies)?|pooler-logins|credentials|issued-(?:certificate|client))$/,
+);
 
 /** Whether a Secret may be a generated one, although the input does not show its database. */
 export const looksGenerated = (secret: string): boolean => GENERATED.test(secret) && !secret.endsWith('-credentials');
@@ -120,7 +122,7 @@ function findObstacle(context: ExistingPod, set: string): string | undefined {
 }
 
 /** The name of a login of a database in another namespace: constructs/accounts/shared-logins.ts. */
-const COPIED = /^(?<namespace>[a-z0-9-]+)\.(?<set>[a-z0-9-]+?)-login-./;
+const COPIED = /^(?<namespace>[a-z0-9-]+)\.(?<set>[a-z0-9-]+?)-(?:login-.|issued-client$)/;
 
 function copiedLogin({ namespace, set }: Record<string, string>, secret: string, evidence: readonly Evidence[]): Cause {
   const logs = kubectl({ namespace }, ['logs', `deployment/${set}-accounts`, '--all-containers']);
@@ -128,10 +130,20 @@ function copiedLogin({ namespace, set }: Record<string, string>, secret: string,
     id: 'configuration',
     stage: 'start',
     which: `whose Secret ${secret} is not written yet`,
-    why: `Deployment ${set}-accounts of the namespace ${namespace} writes it once the servers accept the login`,
+    why: `Deployment ${set}-accounts of the namespace ${namespace} writes it once the servers accept the login, and its CA once all have their certificate`,
     evidence,
     look: readOnlyStep(logs),
   };
+}
+
+function whyUnwritten(set: string, secret: string): string {
+  const writer = `Deployment ${set}-accounts writes it`;
+  // No live object shows whether the user has given a Secret of their own this name.
+  if (secret === `${set}-credentials`)
+    return `with Credentials.generated(), ${writer}; create it only if the cdk8s app names it as yours`;
+  return secret.startsWith(`${set}-issued-`)
+    ? `${writer}, and gives clients the CA once each pod of ${set} has the certificate; do not create it by hand`
+    : `${writer}, and writes the Secret of a login once the servers accept it; do not create it by hand`;
 }
 
 /** A Secret that is created by hand would have a password that the servers do not know. */
@@ -146,12 +158,7 @@ export function generatedSecret(
   if (set === undefined) return undefined;
   const restore = secret.startsWith(`${set}-login-`) ? awaitedRestore(context, set) : undefined;
   if (restore !== undefined) return { ...restore, evidence };
-  const writer = `Deployment ${set}-accounts writes it`;
-  // No live object shows whether the user has given a Secret of their own this name.
-  const why =
-    secret === `${set}-credentials`
-      ? `with Credentials.generated(), ${writer}; create it only if the cdk8s app names it as yours`
-      : `${writer}, and writes the Secret of a login once the servers accept it; do not create it by hand`;
+  const why = whyUnwritten(set, secret);
   const which = `whose Secret ${secret} is not written yet`;
   const writers = podsBeside(context).filter((pod) => databaseOfTask(pod, 'accounts') === set && pod !== context.pod);
   const needsServers = writers.length > 0 && secret.startsWith(`${set}-login-`);

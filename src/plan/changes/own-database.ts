@@ -6,7 +6,13 @@ import { versionOf } from '../../images/reference';
 import { perObject } from '../../manifest/per-object';
 import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
-import { type DatabaseFacts, databaseOf, hasCertificate, ownEngineOf } from '../../subject/database';
+import {
+  type DatabaseFacts,
+  databaseOf,
+  hasCertificate,
+  hasIssuedCertificate,
+  ownEngineOf,
+} from '../../subject/database';
 
 export type Edit = UpdatedSet | UnchangedSet;
 
@@ -32,3 +38,11 @@ export const databaseFacts = perObject((edit: Edit): { before: DatabaseFacts; af
   if (after === undefined) return { before: NO_FACTS, after: NO_FACTS };
   return { before: databaseOf(edit.before) ?? releasedFacts(edit), after };
 });
+
+/** Whether servers without a certificate get one that their database issues. */
+export const getsIssuedCertificate = ({ before, after }: ServerChange): boolean =>
+  !hasCertificate(before) && hasIssuedCertificate(after);
+
+/** Whether the servers change between a certificate that their database issues and another one. */
+export const switchesIssuer = ({ before, after }: ServerChange): boolean =>
+  [before, after].every(hasCertificate) && hasIssuedCertificate(before) !== hasIssuedCertificate(after);

@@ -72,7 +72,9 @@ export function destinationsOf(client: WrittenObject, network: Network): Destina
   const inFiles = volumes.flatMap((reference) => {
     const config = network.find('ConfigMap', namespace, reference.name);
     const files = config === undefined ? [] : [...valuesOf(config)];
-    return files.filter(([key]) => isKeyRead(key, [reference])).flatMap(([key, text]) => inFile(key, text));
+    // A database lists the names of its certificate there, and connects to none of them.
+    const read = files.filter(([key]) => key !== 'certificate-names' && isKeyRead(key, [reference]));
+    return read.flatMap(([key, text]) => inFile(key, text));
   });
   const addresses = addressesOf(client, network);
   return [...addresses, ...inFiles.filter(({ host }) => !addresses.some((address) => address.host === host))];

@@ -18,6 +18,7 @@ import { storageSettings } from './programs/storage-settings';
 import { bitnamiImage } from './servers/bitnami-image';
 import { brokenGuarantees } from './pods/broken-guarantees';
 import { certificates, otherAuthority } from './database/certificates';
+import { issuedCertificate } from './database/issued-certificate';
 import { collation } from './servers/collation';
 import { claimPolicy, dataLoss } from './claims/retention-policy';
 import { dataPlace } from './servers/data-place';
@@ -139,6 +140,7 @@ const RULES: readonly Rule[] = [
   engineSettings,
   lastingSettings,
   certificates,
+  issuedCertificate,
   otherAuthority,
   kafkaPasswords,
   unencryptedClients,

@@ -56,6 +56,7 @@ function adviseImage({ role }: PodGroup, container: Container, copy: string): Se
   const { name, image = '', ports = [] } = container;
   if (name === 'zone') return writeInDatabase(`zones: Zones.fromNode({ image: ${copy} })`);
   if (repositoryOf(image) === 'curlimages/curl') return writeInDatabase(`accounts: { image: ${copy} }`);
+  if (name === 'copy-openssl') return `write opensslImage: ${copy} in the option accounts of the StatefulDatabase`;
   if (role === 'pooler') return `write addPooler({ image: ${copy} })`;
   if (bucketOf(container) !== undefined) return `write rcloneImage: ${copy} in the options of the Bucket`;
   if (ports.some((port) => port.name === 'metrics')) return `write exporterImage: ${copy} in the options of the engine`;

@@ -6,6 +6,7 @@ import { admitted } from './admitted';
 import { antiAffinity } from './anti-affinity';
 import { architecture } from './architecture';
 import { backupPath } from './backup-path';
+import { plainConnections } from './plain-connections';
 import { byHand } from './by-hand';
 import { claimLabels } from './claim-labels';
 import { claimMounts } from './claim-mounts';
@@ -166,6 +167,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   storageClass,
   volumeReach,
   backupPath,
+  plainConnections,
   helperVersions,
   pendingClaim,
   replication,

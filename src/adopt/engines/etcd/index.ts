@@ -52,7 +52,7 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
       configuration: unlessEmpty(configuration),
     }),
     replicas: voters(server),
-    props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) },
+    props: { ...(hasTls ? newCertificate(server) : { tls: false }), metrics: hasMetrics(server) },
     manualCopyAdvice:
       `Its PVCs cannot be reused, because ${obstacle}. ` +
       'Deploy the new cluster, run `etcdctl make-mirror` from the old one to it, and switch the clients when it has ' +

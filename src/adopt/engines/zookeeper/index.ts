@@ -62,7 +62,10 @@ function asEmptyDatabase(server: ChartWorkload, obstacle: string): AsEmptyDataba
       configuration: unlessEmpty(configuration),
     }),
     replicas: voters(server),
-    props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) ?? (hasPort || undefined) },
+    props: {
+      ...(hasTls ? newCertificate(server) : { tls: false }),
+      metrics: hasMetrics(server) ?? (hasPort || undefined),
+    },
     manualCopyAdvice:
       `Its PVCs cannot be reused, because ${obstacle}. ` +
       'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both ' +

@@ -1,13 +1,13 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections or none, or have another CA. */
 import { switchesKafkaPasswords } from './kafka-passwords';
 import { addsServers, stepsWithoutMixing } from './own-members';
-import { databaseFacts, switchesCertificates } from '../../changes/own-database';
+import { databaseFacts, getsIssuedCertificate, switchesCertificates, switchesIssuer } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import type { Consequence } from '../../report';
 import { breaks, detail } from '../details';
 import { ruleFor } from '../rule';
 import { lastingSettings } from '../servers/lasting-settings';
-import { hasCertificate, hasIssuedCertificate } from '../../../subject/database';
+import { demandsTls, hasCertificate, hasIssuedCertificate, ownEngineOf } from '../../../subject/database';
 
 const UNTIL_THE_PRIMARY: Consequence = {
   rule: 'certificates',
@@ -27,11 +27,12 @@ const FOR_CLIENTS: Consequence = {
 /** The servers of the two revisions would have certificates of different CAs. */
 export const otherAuthority = ruleFor(['updated'], (change) => {
   const { before, after } = change;
-  const isSwitched = hasIssuedCertificate(before) !== hasIssuedCertificate(after);
-  if (!isSwitched || ![before, after].every(hasCertificate) || before.replicas === 0) return undefined;
+  if (!switchesIssuer(change) || before.replicas === 0) return undefined;
+  // A standby of PostgreSQL follows a primary with another CA without TLS, where that is optional.
+  const rolls = databaseFacts(change).after.rollingCertificates === 'streaming' && !demandsTls(before);
   return breaks('certificates', [
     detail('clients', 'the servers get a certificate of another CA, which running clients do not trust'),
-    ...(mixesRevisions(change)
+    ...(mixesRevisions(change) && !rolls
       ? [detail('members', 'old and new servers refuse each other, so the rollout stops'), stepsWithoutMixing(change)]
       : []),
     detail(
@@ -44,9 +45,12 @@ export const otherAuthority = ruleFor(['updated'], (change) => {
 });
 
 export const certificates = ruleFor(['updated'], (change) => {
-  if (!switchesCertificates(change) || switchesKafkaPasswords(change)) return undefined;
+  if (!switchesCertificates(change) || switchesKafkaPasswords(change) || getsIssuedCertificate(change))
+    return undefined;
   // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
   if (!mixesRevisions(change) || lastingSettings(change)?.fails) return undefined;
+  // Its servers use an issued certificate only for clients.
+  if (hasIssuedCertificate(change.before) && ['valkey', 'redis'].includes(ownEngineOf(change.after)!)) return undefined;
   const facts = databaseFacts(change);
   const rolls = facts.after.rollingCertificates;
   if (rolls !== undefined && !hasCertificate(change.after)) return undefined;

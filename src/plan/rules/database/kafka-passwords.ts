@@ -1,5 +1,5 @@
 /** A running Kafka gets passwords, or loses them. Only a new cluster creates its administrator by itself. */
-import { addsServers, stepsWithoutMixing } from './own-members';
+import { addsServers, fullStop, MERGE, stepsWithoutMixing } from './own-members';
 import { kubectlIn } from '../../../advice/kubectl';
 import type { Container, SecretKeySelector } from '../../../manifest/api/types';
 import type { Subject } from '../../../subject';
@@ -7,7 +7,7 @@ import type { Edit } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import { command, recipe } from '../../recipes/steps';
 import type { Detail } from '../../report';
-import { breaks, detail, listed, podNames } from '../details';
+import { breaks, detail, podNames } from '../details';
 import { ruleFor } from '../rule';
 
 /** The variables of our server, also of a release that wrote no annotations. Undefined for any other server. */
@@ -43,12 +43,8 @@ function stepsToClose(change: Edit, { name = '', key }: SecretKeySelector): Deta
     { words: 'create a password unless there is one, and the administrator on the running servers:' },
     command(`${run('get', 'secret', name)} || head -c 16 /dev/urandom | od -An -tx1 | tr -d ' \\n' | ${create}`),
     command(`${read} | ${run('exec', '-i', pods[0], '-c', 'kafka', '--', 'sh', '-c', CREATE_ADMINISTRATOR)}`),
-    { words: 'merge, and wait until it is applied' },
-    {
-      words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
-      // Without the controllers, a broker would wait five minutes to hand over its partitions.
-      commands: [run('delete', 'pod', ...pods, '--grace-period=30')],
-    },
+    MERGE,
+    fullStop(after),
   ]);
 }
 

@@ -9,7 +9,7 @@ import { implies, statedBy, statedText } from '../../../manifest/stated';
 import { podSpec } from '../../../manifest/workloads';
 import { findLosses } from '../../../prove/losses';
 import { subjectOf, type Subject } from '../../../subject';
-import { readDatabase, databaseOf, hasCertificate } from '../../../subject/database';
+import { readDatabase, databaseOf, demandsTls, hasCertificate } from '../../../subject/database';
 import { readInitialSource } from '../../../subject/dumps';
 import { helperPods, databaseName, readTemplate } from '../../../subject/pod-groups';
 import { type Applied, latestOf, identityOf } from '../../apply/applied';
@@ -102,7 +102,9 @@ function compareOwn(old: OwnDatabase, next: OwnDatabase): Detail[] {
     has(old) && !has(next) ? [detail('worse', `only ${old.subject.name} has ${what}`)] : [];
   return [
     ...(before && after ? describeWorsening(before, after) : []),
-    ...onlyOld(({ subject }) => hasCertificate(subject), 'TLS'),
+    ...(hasCertificate(next.subject)
+      ? onlyOld(({ subject }) => demandsTls(subject), 'TLS for all clients')
+      : onlyOld(({ subject }) => hasCertificate(subject), 'TLS')),
     ...onlyOld(({ subject, manifests }) => encryptionOf(subject, helperPods(subject, manifests)), 'encrypted backups'),
   ];
 }

@@ -1,6 +1,9 @@
 /** Edits of a StatefulDatabase after which new servers do not join the running ones. */
 import { ruleFor } from '../rule';
 import { kubectl } from '../../../advice/kubectl';
+import type { Step } from '../../../advice/step';
+import type { Subject } from '../../../subject';
+import { ownEngineOf } from '../../../subject/database';
 import { databaseFacts, type Edit } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import { recipe } from '../../recipes/steps';
@@ -10,19 +13,23 @@ import { detail, listed, podNames } from '../details';
 export const addsServers = ({ before, after }: Edit): boolean =>
   before.replicas > 0 && after.replicas > before.replicas;
 
+export const MERGE: Step = { words: 'merge, and wait until it is applied' };
+
+export function fullStop(set: Subject): Step {
+  const pods = podNames(set);
+  // Without the controllers, a broker would wait five minutes to hand over its partitions.
+  const grace = ownEngineOf(set) === 'kafka' ? ' --grace-period=30' : '';
+  return {
+    words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
+    commands: [kubectl(set, `delete pod ${pods.join(' ')}${grace}`)],
+  };
+}
+
 /** The steps for an edit after which old and new servers cannot run side by side. */
 export function stepsWithoutMixing(change: Edit): Detail {
   if (addsServers(change))
     return detail('instead', 'merge the rest first, and raise replicas when all servers are ready with it');
-  const { after } = change;
-  const pods = podNames(after);
-  return recipe('instead', [
-    { words: 'merge, and wait until it is applied' },
-    {
-      words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
-      commands: [kubectl(after, `delete pod ${pods.join(' ')}`)],
-    },
-  ]);
+  return recipe('instead', [MERGE, fullStop(change.after)]);
 }
 
 function switchedPassword(change: Edit): Consequence | undefined {

@@ -9,7 +9,7 @@ import { type Backups, readBackups } from '../../../prove/losses/backups';
 import { readForm } from '../../../prove/losses/forms';
 import { podText } from '../../../prove/rules/pod-text';
 import type { Subject } from '../../../subject';
-import { databaseOf, hasCertificate, isDatabase } from '../../../subject/database';
+import { databaseOf, demandsTls, hasCertificate, isDatabase } from '../../../subject/database';
 import { isPartOf } from '../../../subject/database/parts';
 import { readBucketDumps } from '../../../subject/dumps';
 import { helperPods, serverPods, type PodGroup } from '../../../subject/pod-groups';
@@ -115,10 +115,13 @@ const lostMarker = ({ before, after }: Edit): Lost | undefined =>
     ? ['its bootstrap marker', 'after the loss of all volumes, the servers start empty, and take writes']
     : undefined;
 
-const lostTls = ({ before, after }: Edit): Lost | undefined =>
-  hasCertificate(before) && !hasCertificate(after)
-    ? ['TLS', 'data cross the network unencrypted, and clients that demand TLS cannot connect']
+function lostTls({ before, after }: Edit): Lost | undefined {
+  if (hasCertificate(before) && !hasCertificate(after))
+    return ['TLS', 'data cross the network unencrypted, and clients that demand TLS cannot connect'];
+  return demandsTls(before) && !demandsTls(after)
+    ? ['its demand for TLS', 'clients can log in unencrypted']
     : undefined;
+}
 
 const lostFailover = ({ before, after, surroundings }: Edit): Lost | undefined =>
   hasAutomaticFailover(before, surroundings.before) && !hasAutomaticFailover(after, surroundings.after)

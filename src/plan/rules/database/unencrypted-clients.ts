@@ -1,16 +1,16 @@
-/** A database gets a certificate, and the settings of some clients do not say so. */
+/** A database begins to demand TLS, and the settings of some clients do not say so. */
 import { settingsReadBy } from './login-keys';
 import type { Container } from '../../../manifest/api/types';
 import { unique } from '../../../manifest/grouped';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { podSpec, WORKLOAD_KINDS } from '../../../manifest/workloads';
 import { serviceAt } from '../../../prove/rules/routes';
-import { hasCertificate } from '../../../subject/database';
+import { demandsTls, isDatabase } from '../../../subject/database';
 import { readLogins, readRows } from '../../../subject/database/accounts';
 import { valuesOf } from '../../../subject/names/configs';
 import { configReferences } from '../../../subject/names/references';
 import { databaseName, readTemplate } from '../../../subject/pod-groups';
-import { type Edit, switchesCertificates } from '../../changes/own-database';
+import type { Edit } from '../../changes/own-database';
 import type { ClusterState } from '../../live';
 import { clusterNetwork, destinationsOf, possibleClients } from '../../references/clients';
 import type { Consequence, Detail } from '../../report';
@@ -41,8 +41,12 @@ function tlsSettingsOf({ raw, namespace }: WrittenObject, cluster: ClusterState)
   return [...containers.flatMap(settingsOf), ...lines].filter((text) => ABOUT_TLS.test(text)).join('\n');
 }
 
+/** Whether `connect` has given it the CA of this database. */
+export const mountsAuthority = ({ raw }: WrittenObject, database: string): boolean =>
+  (podSpec(raw).volumes ?? []).some(({ name }) => name.startsWith(`${database}-`) && name.endsWith('-authority'));
+
 /** The workloads that name a Service of the database, or read one of its logins. */
-function clientsOf(change: Edit): WrittenObject[] {
+export function clientsOf(change: Edit): WrittenObject[] {
   const { after, namespace, surroundings } = change;
   const network = clusterNetwork('after', surroundings);
   const byAddress = servicesOf(change).flatMap((service) =>
@@ -69,14 +73,15 @@ function clientsOf(change: Edit): WrittenObject[] {
 }
 
 export const unencryptedClients = ruleFor(['updated'], (change): Consequence | undefined => {
-  if (!switchesCertificates(change) || !hasCertificate(change.after)) return undefined;
+  if (!isDatabase(change.after) || demandsTls(change.before) || !demandsTls(change.after)) return undefined;
   const { live, after } = change.surroundings;
   const secrets = readLogins(change.after, after).flatMap(({ connectionSecrets }) => connectionSecrets);
   const untold: string[] = [];
   const stale: string[] = [];
   for (const client of clientsOf(change)) {
     const old = live.before.find(client.kind, client.namespace, client.name);
-    if (old === undefined || tlsSettingsOf(old, live.before) !== tlsSettingsOf(client, live.after)) continue;
+    if (old === undefined || mountsAuthority(old, change.name)) continue;
+    if (tlsSettingsOf(old, live.before) !== tlsSettingsOf(client, live.after)) continue;
     const read = settingsReadBy(client, secrets, change);
     const keepsPods =
       client.kind !== 'CronJob' && JSON.stringify(podSpec(old.raw)) === JSON.stringify(podSpec(client.raw));

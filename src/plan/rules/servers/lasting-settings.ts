@@ -10,7 +10,7 @@ import { podOf } from '../../../prove/rules/pods';
 import type { Subject } from '../../../subject';
 import type { ServerChange } from '../../changes/server-change';
 import { keepsData, pairedContainers, settingWithValues } from '../../changes/containers';
-import { switchesCertificates } from '../../changes/own-database';
+import { getsIssuedCertificate, switchesCertificates, switchesIssuer } from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import type { Detail } from '../../report';
 import { detail, listed } from '../details';
@@ -74,8 +74,8 @@ function findChangedSettings(change: ServerChange): ChangedSetting[] {
     const unread = new Map(isDatabase(change.before) ? [] : ownOptions(change.after.manifest, after));
     for (const setting of engine?.lastingSettings ?? []) {
       // The scripts of a StatefulDatabase know no steps between plain and encrypted: `certificates` reports that.
-      if (setting.switchesEncryption && switchesCertificates(change)) continue;
-      if (setting.ifChanged === 'splits' && !hasMembers) continue;
+      if (setting.switchesEncryption && (switchesCertificates(change) || switchesIssuer(change))) continue;
+      if (setting.ifChanged === 'splits' && (!hasMembers || getsIssuedCertificate(change))) continue;
       for (const name of changedNames(setting, settingsBefore(), settingsAfter()).filter((each) => !unread.has(each))) {
         const values = [settingsBefore(), settingsAfter()].map((settings) => comparedValue(setting, name, settings));
         // The other settings can be passwords.
