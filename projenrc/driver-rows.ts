@@ -18,10 +18,18 @@ const OPTIONS: Readonly<Record<string, string>> = {
   jdbc: '`url`, `Driver.JDBC`',
 };
 
-export const DRIVER_COLUMNS = ['server', 'clients', 'options', 'plain', 'TLS', 'verifies', 'timeout'];
+export const DRIVER_COLUMNS = ['server', 'clients', 'options', 'plain', 'TLS', 'verifies', 'default', 'timeout'];
 
-function cellsOf({ form, plain, encrypted, checksAuthority, checksName, hasTimeLimit }: DriverResult): string[] {
-  const answers = [plain, encrypted, checksAuthority && checksName, hasTimeLimit];
+function cellsOf({
+  form,
+  plain,
+  encrypted,
+  checksAuthority,
+  checksName,
+  byDefault,
+  hasTimeLimit,
+}: DriverResult): string[] {
+  const answers = [plain, encrypted, checksAuthority && checksName, byDefault, hasTimeLimit];
   return [OPTIONS[form], ...answers.map((isSo) => (isSo ? 'yes' : 'no'))];
 }
 

@@ -21,6 +21,7 @@ const FORMS: { readonly [name: string]: ConnectOptions } = {
   variables: { driver: Driver.NODE },
   prisma: { url, driver: Driver.PRISMA },
   jdbc: { url, driver: Driver.JDBC },
+  defaults: {},
 };
 
 const ORMS = ['drizzle-orm', 'typeorm', 'knex'];
@@ -49,18 +50,27 @@ afterEach(() => cluster.end());
 /** Kafka has passwords only with TLS. */
 const hasPlainLogins = (engine: string): boolean => engine !== 'kafka';
 
-/** A server with a client, once without a certificate and once with one. */
+/** With the defaults, a URL without `driver` has to suit the clients for Node too. */
+const README_LINE: { readonly [engine: string]: readonly string[] } = {
+  postgresql: [...PG, ...ORMS, 'prisma'],
+  valkey: ['ioredis', 'redis', 'bullmq', 'keyv', 'socket.io'],
+  mysql: ['mysql2', ...ORMS],
+  rabbitmq: ['amqplib', 'rabbitmq-client'],
+  nats: ['nats', '@nats-io/transport-node'],
+};
+
+/** A server with a client: without a certificate, with the user's, and with its own. */
 function deploy(engine: DatabaseEngine, forms: readonly string[]): void {
   const chart = chartFor(cluster);
   const replicas = engine.applicationName === 'nats' ? 3 : 1;
-  for (const [name, tlsSecretName] of [['plain'], ['secure', 'certificate']]) {
+  for (const [name, tlsSecretName] of [['plain'], ['secure', 'certificate'], ['issued']]) {
     const volumeMounts = [{ name: 'stranger', mountPath: '/etc/stranger' }];
     const client = addDeployment(chart, `client-${name}`, {
       containers: forms.map((form) => ({ name: form, image: IMAGE, command: IDLE, volumeMounts })),
       volumes: [{ name: 'stranger', secret: { secretName: 'stranger' } }],
     });
-    if (!tlsSecretName && !hasPlainLogins(engine.applicationName)) continue;
-    const servers = addServers(chart, name, engine, { tlsSecretName, replicas });
+    if (name === 'plain' && !hasPlainLogins(engine.applicationName)) continue;
+    const servers = addServers(chart, name, engine, { tlsSecretName, replicas, tls: name !== 'plain' });
     const shop = servers.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') });
     for (const form of forms) shop.connect(client, { ...FORMS[form], containers: [form] });
     if (tlsSecretName) cluster.setSecret(tlsSecretName, certificateFor(servers));
@@ -95,7 +105,9 @@ async function attempt({ engine, form, clients }: Group, pod: Pod, from = /^$/, 
 const HOST = /secure-(read-write|client)/;
 
 test.each(SERVERS)('the clients of %s', async (engine, server, clientsByForm) => {
-  deploy(server, Object.keys(clientsByForm));
+  const usual = engine === 'nats' ? 'defaults' : 'url';
+  deploy(server, [...new Set([...Object.keys(clientsByForm), ...(README_LINE[engine] ? [usual] : [])])]);
+  const issued = await rolledOut(cluster, 'client-issued');
   const plain = await rolledOut(cluster, 'client-plain');
   const secure = await rolledOut(cluster, 'client-secure');
   secure.setUnreachable([plain.address]);
@@ -107,6 +119,10 @@ test.each(SERVERS)('the clients of %s', async (engine, server, clientsByForm) =>
   for (const [position, group] of groups.entries()) {
     const withoutTls = hasPlainLogins(engine) ? await attempt(group, plain) : undefined;
     const withTls = await attempt(group, secure);
+    const [byDefault, otherIssuer] = await Promise.all([
+      attempt(group, issued),
+      attempt(group, issued, /issued-authority/g, 'stranger'),
+    ]);
     const [otherAuthority, otherName] = await Promise.all([
       attempt(group, secure, /secure-authority/g, 'stranger'),
       attempt(group, secure, HOST, `$&.${cluster.namespace}`),
@@ -123,6 +139,7 @@ test.each(SERVERS)('the clients of %s', async (engine, server, clientsByForm) =>
         form: group.form,
         plain: withoutTls !== undefined && matches(withoutTls, /^works$/),
         encrypted: matches(withTls, /^works$/),
+        byDefault: matches(byDefault, /^works$/) && matches(otherIssuer, /certificat|PKIX/i),
         checksAuthority: matches(otherAuthority, /certificat|PKIX/i),
         checksName: matches(otherName, /altnames|host ?name|is valid for/i),
         hasTimeLimit: /time(d )?out|ETIMEDOUT|deadline/i.test(unanswered[position][index]),
@@ -130,5 +147,13 @@ test.each(SERVERS)('the clients of %s', async (engine, server, clientsByForm) =>
     }
   }
   recordDrivers(engine, results);
+  if (README_LINE[engine]) {
+    const group = { engine, form: usual, clients: README_LINE[engine] };
+    expect(await attempt(group, issued)).toEqual(group.clients.map(() => 'works'));
+    if (engine === 'postgresql') {
+      const outcomes = await attempt(group, issued, /issued-authority/g, 'stranger');
+      expect(outcomes).toEqual(group.clients.map(() => expect.stringMatching(/certificat/i)));
+    }
+  }
   expect(surprises).toEqual([]);
 });

@@ -35,11 +35,11 @@ export const podSpecOf = (object: any): any => podOf(object).spec;
 export const named = (objects: any[], name: string): any =>
   objects.find((each) => podOf(each) && each.metadata.name.startsWith(name));
 
-/** The variables of the last init container, or else of the first container. A reference is written as NAME/KEY. */
+/** The variables of the last init container that has any, or else of the first container. A reference is written as NAME/KEY. */
 export function variablesOf(object: any): { [name: string]: string } {
   const { initContainers = [], containers } = podSpecOf(object);
   return Object.fromEntries(
-    (initContainers.at(-1) ?? containers[0]).env.map(({ name, value, valueFrom }: any) => {
+    (initContainers.findLast(({ env }: any) => env) ?? containers[0]).env.map(({ name, value, valueFrom }: any) => {
       const reference = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
       return [name, reference ? `${reference.name}/${reference.key}` : value];
     }),

@@ -58,8 +58,12 @@ describe('connect', () => {
       PGPORT: '5432',
       PGDATABASE: 'shop',
       PGUSER: 'shop',
+      PGSSLMODE: 'verify-full',
+      PGSSLROOTCERT: '/etc/orders-authority/ca.crt',
       PGPASSWORD: 'orders-login-shop/password',
+      PGSSL: 'verify-full',
       PGCONNECT_TIMEOUT: '10',
+      NODE_EXTRA_CA_CERTS: '/etc/orders-authority/ca.crt',
     });
     expect(admitted(objects)).toEqual(['api', 'orders-accounts']);
     expect(refusals('1.34', objects)).toEqual([]);
@@ -91,13 +95,15 @@ describe('connect', () => {
       'PGPORT',
       'PGDATABASE',
       'PGUSER',
+      'PGSSLMODE',
+      'PGSSLROOTCERT',
       'PGPASSWORD',
     ]);
   });
 
   test('writes URLs with the encoded password, for two databases and for any name', () => {
     const chart = chartIn();
-    const [servers, api] = [orders(chart), deployment(chart)];
+    const [servers, api] = [orders(chart, { tls: false }), deployment(chart)];
     servers.addDatabase('shop').addReader('reports').connect(api, { url: 'SHOP' });
     servers.addDatabase('a/b $(X)?', { user: 'c:d@e' }).connect(api, { url: 'ODD' });
     expect(variablesOf(named(Testing.synth(chart), 'api'))).toEqual({

@@ -30,11 +30,15 @@ test("an application gets its own names, and libpq's variables for TLS unless it
 });
 
 test.each<[string, ConnectOptions, Partial<StatefulDatabaseProps>]>([
-  ['postgresql://shop:*@orders-read-write:5432/shop?connect_timeout=10', {}, {}],
-  ['jdbc:postgresql://orders-read-write:5432/shop?password=*&user=shop&connectTimeout=10', { driver: Driver.JDBC }, {}],
-
+  ['postgresql://shop:*@orders-read-write:5432/shop?connect_timeout=10', {}, { tls: false }],
+  [
+    'jdbc:postgresql://orders-read-write:5432/shop?password=*&user=shop&connectTimeout=10',
+    { driver: Driver.JDBC },
+    { tls: false },
+  ],
   ['redis+sentinel://shop:*@orders-sentinel:26379/orders/0', { service: 'sentinel' }, VALKEY],
-  ['redis://shop:*@orders-read-write:6379', { driver: Driver.NODE }, VALKEY],
+  ['redis://shop:*@orders-read-write:6379', {}, VALKEY],
+  ['rediss://shop:*@orders-read-write:6390', { driver: Driver.NODE }, VALKEY],
 ])('%s for %j', (expected, options, props) => {
   expect(connected({ url, ...options }, props).URL).toBe(expected.replace('*', '$(URL_PASSWORD)'));
 });

@@ -42,9 +42,10 @@ test.each<[string, DatabaseEngine]>([
     HOST: hostname,
     DATABASE: 'shop',
     NAME: 'db',
+    PATH: '/etc/db-authority/ca.crt',
   };
   expect(url).toBe(pattern.split('`')[1].replace(/[A-Z]{4,}/g, (word) => parts[word]));
   expect(
-    objects.find(({ kind, metadata }) => kind === 'Service' && metadata.name === hostname).spec.ports,
-  ).toMatchObject([{ port: Number(port) }]);
+    objects.find(({ kind, metadata }) => kind === 'Service' && metadata.name === hostname).spec.ports[0],
+  ).toMatchObject({ port: Number(port) });
 });

@@ -27,7 +27,8 @@ test('a migration has a role of its own, the URL of its application, and a rule 
   const objects = release('shop:1');
   expect(variablesOf(jobOf(objects))).toMatchObject({
     PGUSER: 'shop_migration',
-    DATABASE_URL: 'postgresql://shop_migration:$(DATABASE_URL_PASSWORD)@orders-read-write:5432/shop?connect_timeout=10',
+    DATABASE_URL:
+      'postgresql://shop_migration:$(DATABASE_URL_PASSWORD)@orders-read-write:5432/shop?sslmode=verify-full&connect_timeout=10',
   });
   expect(admitted(objects)).toContain(jobOf(objects).metadata.name);
   for (const version of ['1.28', '1.36']) expect(refusals(version, objects)).toEqual([]);
@@ -46,7 +47,10 @@ test("the application needs the key that the Job writes, and the application's c
       .map(({ value }: any) => value)
       .join('/'),
   ]);
-  expect([automountServiceAccountToken, migrate.volumeMounts]).toEqual([false, undefined]);
+  expect([automountServiceAccountToken, migrate.volumeMounts.map(({ name }: any) => name)]).toEqual([
+    false,
+    ['orders-authority'],
+  ]);
   expect(wait.env).toContainEqual({ name: 'ADDRESS', value: 'orders-read-write:5432' });
   expect(
     objects

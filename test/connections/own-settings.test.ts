@@ -7,6 +7,7 @@ import { ConnectOptions, Driver, Engine, StatefulDatabaseProps } from '../../src
 type Props = Partial<StatefulDatabaseProps>;
 
 const TLS = { tlsSecretName: 'certificate' };
+const PLAIN = { tls: false };
 const VALKEY = { ...TLS, engine: Engine.valkey({ version: '9.1' }) };
 const MYSQL = { ...TLS, engine: Engine.mysql({ version: '8.4' }) };
 const MARIADB = { ...TLS, engine: Engine.mariadb({ version: '11.8' }) };
@@ -25,7 +26,7 @@ test('the variables follow the certificate', () => {
     withTls: { env: { OWN: '$(A) {caFile}', PGSSLMODE: 'require' } },
     withoutTls: { env: { OWN: 'off' } },
   };
-  expect(connected(options)).toMatchObject({
+  expect(connected(options, PLAIN)).toMatchObject({
     ADDRESS: 'orders-read-write:5432',
     TLS: 'false',
     MODE: 'disable',
@@ -43,7 +44,7 @@ test.each<[string, ConnectOptions, Props]>([
   [
     'postgres://shop:*@orders-read-write:5432/shop?a%26b=%24(c)%20d',
     { urlScheme: 'postgres', urlParameters: { 'a&b': '$(c) d', 'connect_timeout': '', 'ca': '{caFile}' } },
-    {},
+    PLAIN,
   ],
   [
     `valkeys://shop:*@orders-read-write:6379?db=1&ssl_ca_certs=${CA}`,
@@ -78,7 +79,7 @@ test.each([
   [{ url, driver: Driver.JDBC }, /^jdbc:/],
 ])("a migration has its own form, or else its workload's: %j", (options, expected) => {
   const objects = manifestsOf((chart) => {
-    const [shop, api] = [shopIn(chart, {}), deployment(chart)];
+    const [shop, api] = [shopIn(chart, PLAIN), deployment(chart)];
     shop.connect(api, { url, urlScheme: 'postgres' });
     shop.addMigration({ image: 'tool:1', before: [api], ...options });
   });
@@ -129,7 +130,7 @@ test('plan names the workloads that do not learn of a certificate', () => {
     deployment(chart, 'chart-uri', from('uri'));
     deployment(chart, 'address', [{ name: 'DB_HOST', value: 'orders-read-write:5432' }]);
   }
-  const text = planned<Props>(withClients, {}, TLS);
+  const text = planned<Props>(withClients, PLAIN, TLS);
   const [, untold] = /no TLS setting of the application changes in (.*?):/.exec(text)!;
   expect(untold.match(/(?<=Deployment )[\w-]+/g)!.sort()).toEqual(['address', 'chart-password', 'own-names']);
   expect(text).toMatch(/the pods of Deployment chart-uri keep the connection Secret without TLS.*Exit 0/);
@@ -165,5 +166,5 @@ test('a client of MongoDB gives up a lost primary, unless it has a timeout of it
   const props = { engine: Engine.mongodb({ version: '8.0' }) };
   expect(connected({}, props).MONGODB_URI).toMatch(/&connectTimeoutMS=5000$/);
   expect(connected({ url }, props).URL).toMatch(/&connectTimeoutMS=5000$/);
-  expect(connected({ url, urlParameters: { connectTimeoutMS: '9' } }, props).URL).toMatch(/admin&connectTimeoutMS=9$/);
+  expect(connected({ url, urlParameters: { connectTimeoutMS: '9' } }, props).URL).toMatch(/ca.crt&connectTimeoutMS=9$/);
 });

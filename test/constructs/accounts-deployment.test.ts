@@ -119,7 +119,11 @@ describe('the Deployment', () => {
 
   test('may watch the Secrets that it may read', () => {
     const { rules } = find(synthesize(), 'Role', 'orders-accounts');
-    expect(rules.map(({ verbs }: any) => verbs.includes('watch'))).toEqual([true, true]);
+    expect(
+      rules
+        .filter(({ resources }: any) => resources.includes('secrets'))
+        .map(({ verbs }: any) => verbs.includes('watch')),
+    ).toEqual([true, true]);
   });
 
   test('writes a Secret for the pooler, which may read nothing else', () => {

@@ -58,8 +58,8 @@ describe('no server restarts', () => {
   });
 });
 
-test('without declarations and generated passwords, there is no Deployment and no right', () => {
-  expect(synthesize(OWN).filter(({ metadata }) => metadata.name === 'orders-accounts')).toEqual([]);
+test('without declarations and generated Secrets, there is no Deployment and no right', () => {
+  expect(synthesize({ ...OWN, tls: false }).filter(({ metadata }) => metadata.name === 'orders-accounts')).toEqual([]);
 });
 
 test('roles, grants and versions are declared, and the rights name each Secret', () => {
@@ -91,8 +91,9 @@ test('roles, grants and versions are declared, and the rights name each Secret',
   ]);
   const { rules } = find(objects, 'Role', 'orders-accounts');
   expect(rules.map(({ verbs, resourceNames }: any) => `${verbs}: ${resourceNames}`)).toEqual([
-    'get,watch,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
+    'get,watch,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports,orders-issued-certificate,orders-issued-ca',
     'get,watch: own',
+    'get: orders',
   ]);
 });
 

@@ -22,7 +22,7 @@ const DATABASES: [string, StatefulDatabaseProps][] = [
       credentials: Credentials.fromSecretName('passwords'),
     },
   ],
-  ['zookeeper', { engine: Engine.zookeeper(), replicas: 3, storage: Size.gibibytes(10) }],
+  ['zookeeper', { engine: Engine.zookeeper(), replicas: 3, tls: false, storage: Size.gibibytes(10) }],
 ];
 
 function database(scope: Construct, id: string, props: StatefulDatabaseProps): void {
@@ -119,5 +119,8 @@ function lasting(object: any): string[] {
 test.each(DATABASES)('the names, selectors and claims of %s match those of release 1.7.0', (name, props) => {
   const released = frozenObjects(join(__dirname, `testdata/${name}-1.7.0.yaml.gz`));
   const present = synthesized((chart) => database(chart, 'db', props)).flatMap(lasting);
-  expect(present.filter((line) => line !== 'ServiceAccount db-deletion-protection')).toEqual(released.flatMap(lasting));
+  // Each database has gained the marker of its guard, and the Deployment that issues its certificate.
+  const isKept = (line: string) => !/^\w+ db-(deletion-protection|accounts)\b/.test(line);
+  expect(present.filter(isKept)).toEqual(released.flatMap(lasting).filter(isKept));
+  expect(present).toEqual(expect.arrayContaining(released.flatMap(lasting)));
 });

@@ -24,7 +24,7 @@ test.each<[string, Props, boolean]>([
 });
 
 test('a stopped database keeps the owner of its record, and has no Job that would wait forever', () => {
-  expect(find('ServiceAccount', { replicas: 0, guards: { deletionProtection: false } }).metadata.name).toBe(
+  expect(find('ServiceAccount', { replicas: 0, tls: false, guards: { deletionProtection: false } }).metadata.name).toBe(
     'db-record',
   );
   expect(find('Job', { replicas: 0 })).toBeUndefined();

@@ -143,9 +143,14 @@ describe('the CA of the database', () => {
     expect(() => database({ tlsSecretName: 'orders-ca' }).addCertificate()).toThrow('Leave tlsSecretName out');
   });
 
-  test('can be added to a running database', () => {
-    const [before, after] = [database(), equipped({})].map((each) => yamlOf(Object.values(objectsOf(connect(each)))));
-    expect(planOf(before, after).exitCode).toBe(0);
+  test.each([
+    [false, 0],
+    [true, 1],
+  ])('is added to a running database with tls: %s, with the exit code %d', (tls, exitCode) => {
+    const [before, after] = [database({ tls }), equipped({})].map((each) =>
+      yamlOf(Object.values(objectsOf(connect(each)))),
+    );
+    expect(planOf(before, after).exitCode).toBe(exitCode);
   });
 });
 

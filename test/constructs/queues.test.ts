@@ -126,11 +126,11 @@ describe('drivers', () => {
   test("Node gets NATS's login beside a URL, and a warning", () => {
     expect(connect({ url: 'BUS', driver: Driver.NODE })).toEqual({
       warnings: expect.stringContaining('Leave url out'),
-      names: ['BUS_PASSWORD', 'BUS', 'NATS_USER', 'NATS_PASSWORD'],
+      names: ['BUS_PASSWORD', 'BUS', 'NATS_USER', 'NATS_PASSWORD', 'NODE_EXTRA_CA_CERTS'],
     });
     expect(connect({ driver: Driver.NODE })).toEqual({
       warnings: '',
-      names: ['NATS_URL', 'NATS_USER', 'NATS_PASSWORD'],
+      names: ['NATS_URL', 'NATS_USER', 'NATS_PASSWORD', 'NATS_CA', 'NODE_EXTRA_CA_CERTS'],
     });
   });
 

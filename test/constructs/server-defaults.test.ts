@@ -44,6 +44,7 @@ describe('images', () => {
     const props = { engine, backups, zones: Zones.fromNode() };
     expect(imagesOf(synthesize(props))).toEqual([
       'docker.io/curlimages/curl:8.23.0',
+      'docker.io/library/haproxy:3.2',
       'docker.io/library/postgres:17-trixie',
       'docker.io/library/postgres:18-trixie',
       'docker.io/percona/percona-distribution-postgresql:17.12.1-4',
@@ -60,12 +61,13 @@ describe('images', () => {
     const objects = synthesize({
       engine: Engine.postgresql({ version: '17', failover: { patroniImage: 'our/patroni:4' } }),
       image: 'postgres:17-bookworm',
-      accounts: { image: 'curlimages/curl:8.20.0' },
+      accounts: { image: 'curlimages/curl:8.20.0', opensslImage: 'our/openssl:3' },
       zones: Zones.fromNode({ image: 'curlimages/curl:8.16.0' }),
     });
     expect(imagesOf(objects)).toEqual([
       'curlimages/curl:8.16.0',
       'curlimages/curl:8.20.0',
+      'our/openssl:3',
       'our/patroni:4',
       'postgres:17-bookworm',
     ]);

@@ -129,8 +129,9 @@ test('every default of the engine can be overridden', () => {
     image: 'example.com/zookeeper:3.9-hardened',
     resources: { requests: { memory: '1024Mi' }, limits: { memory: '1024Mi' } },
   });
+  const instance = expect.stringMatching(/^locks(-accounts)?$/);
   for (const object of objects)
-    expect(object.metadata.labels).toMatchObject({ 'team': 'till', 'app.kubernetes.io/instance': 'locks' });
+    expect(object.metadata.labels).toMatchObject({ 'team': 'till', 'app.kubernetes.io/instance': instance });
   expect(spec.template.metadata.labels.team).toBe('till');
   expect(spec.selector.matchLabels.team).toBeUndefined();
 });
@@ -153,6 +154,7 @@ test('patches, additional containers and accepted findings reach the StatefulSet
     'cdk8s-stateful/default-guards': 'order deletionProtection',
     'cdk8s-stateful/defaults': '1.7',
     'cdk8s-stateful/start': expect.any(String),
+    'cdk8s-stateful/issuance': 'full-stop',
     'cdk8s-stateful/readiness': 'self',
     'cdk8s-stateful/quorum': 'majority',
     'cdk8s-stateful/accept': 'availability/quorum: the test cluster has one node',

@@ -53,6 +53,8 @@ test('the pod for accounts is named and counted as a part of its database', () =
 
 test('only a Secret of the user is to be created by hand', () => {
   expect(answer([pod(0)], 'db-login-shop')).toContain('kubectl logs deployment/db-accounts --all-containers');
+  for (const secret of ['db-issued-certificate', 'db-issued-client'])
+    expect(answer([pod(0)], secret)).toMatch(/^(?!.*create secret).*once each pod of db has the certificate/);
   expect(answer([pod(0)], 'mail')).toContain('create secret generic mail');
 });
 

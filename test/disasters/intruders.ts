@@ -107,7 +107,7 @@ export const STRANGER: Disaster = {
     expect(await portsOpenTo(stranger, database)).toEqual(listening);
     stranger.restart();
     const { status } = await client.run('elements', { password: 'wrong', isAnonymous: true });
-    expect(status).toBe(target.asksNoClient ? 0 : 1);
+    expect(status).toBe(target.asksNoClient && database.props.props?.tlsSecretName ? 0 : 1);
     expect(claimsOf(server.spec).some((claim) => hasData(cluster.claim(claim)))).toBe(true);
     expect(await isStrangerServed(database, () => wait(45, 45))).toBe(false);
     cluster.enforcesPolicies = true;

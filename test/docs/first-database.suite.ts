@@ -13,6 +13,7 @@ beforeAll(() => {
   cluster = new Cluster({ imageOf: postgresqlImage });
   cluster.enforcesPolicies = true;
   cluster.load('docker.io/library/postgres:17-trixie', withRegistry(HELPERS.curl.image), HELPERS.pooler.image);
+  cluster.load(withRegistry(HELPERS.haproxy.image));
   tutorial = new Tutorial((command) =>
     cluster.type(command).catch((error) => {
       throw new Error(`${error.message}\n${cluster.describe()}`);

@@ -24,14 +24,8 @@ export interface Expectation {
 export const EXPECTATIONS: readonly Expectation[] = [
   {
     names: ['accounts'],
-    engines: ['etcd', 'zookeeper'],
-    answers: ['-', '-', '-'],
-    reason: 'These engines have no passwords to generate.',
-  },
-  {
-    names: ['accounts'],
     answers: ['live', 'live', 'live'],
-    reason: 'Only the Deployment that manages the passwords changes.',
+    reason: 'Only the Deployment that manages the passwords and the certificate changes.',
   },
   {
     names: [
@@ -137,9 +131,14 @@ export const EXPECTATIONS: readonly Expectation[] = [
   },
   {
     names: ['addDatabase'],
+    answers: ['live', '`accounts`', 'live'],
+    reason: 'Running servers apply the declarations. Another name is an empty database.',
+  },
+  {
+    names: ['addDatabase'],
+    engines: ['kafka'],
     answers: ['live', '`accounts`', '`accounts`'],
-    reason:
-      'Running servers apply the declarations. Another name is an empty database. Without generated passwords, nothing locks the last role.',
+    reason: 'With your own passwords and certificate, no Deployment is left that locks the last role.',
   },
   {
     names: ['databases'],
@@ -336,27 +335,39 @@ export const EXPECTATIONS: readonly Expectation[] = [
     reason: '`false` locks out clients that log in as the superuser. Running servers reload the rules.',
   },
   {
-    names: ['tlsSecretName'],
-    engines: ['postgresql'],
-    answers: ['rolls', 'rolls', 'rolls'],
+    names: ['tls'],
+    engines: ['mysql', 'mariadb', 'mongodb', 'rabbitmq'],
+    answers: ['`certificates`', '-', 'rolls'],
+    reason:
+      'The servers can get TLS one by one, because they go on accepting connections without it. The way back needs a stop.',
+  },
+  {
+    names: ['tls'],
+    engines: ['elasticsearch', 'opensearch', 'kafka'],
+    answers: ['-', '-', '-'],
+    reason: 'Their passwords need a certificate.',
+  },
+  {
+    names: ['tls'],
+    engines: ['postgresql', 'valkey', 'redis'],
+    answers: ['rolls', '-', 'rolls'],
     reason: 'Replication goes on while only some servers have a certificate.',
   },
   {
-    names: ['tlsSecretName'],
+    names: ['tls'],
     engines: ['etcd'],
-    answers: ['`engine-setting`', 'rolls', '`engine-setting`'],
+    answers: ['`engine-setting`', '-', '`certificates`'],
     reason: 'The URLs of the members, with their scheme, are part of the data.',
   },
   {
-    names: ['tlsSecretName'],
-    engines: ['elasticsearch', 'opensearch', 'kafka'],
-    answers: ['`certificates`', 'rolls', '`certificates`'],
-    reason: 'The certificate that the database issues has another CA than yours, so all servers have to stop.',
+    names: ['tls'],
+    answers: ['`certificates`', '-', '`certificates`'],
+    reason: 'Servers with and without TLS cannot reach each other, so all have to stop.',
   },
   {
     names: ['tlsSecretName'],
     answers: ['`certificates`', 'rolls', '`certificates`'],
-    reason: 'Servers with and without TLS cannot reach each other, so all have to stop.',
+    reason: 'The certificate that the database issues has another CA than yours, so all servers have to stop.',
   },
   {
     names: ['updateStrategy'],

@@ -28,6 +28,7 @@ const EDITS: [string, Props & { engine: DatabaseEngine }, Props][] = [
     { engine: Engine.etcd({ version: '3.6.6', isFormed: true }), credentials: undefined },
     { replicas: 5 },
   ],
+  ['servers-without-certificate', { engine: Engine.zookeeper(), credentials: undefined, tls: false }, { tls: true }],
   ['postgresql-other-release', { engine: postgresql() }, { engine: postgresql({ version: '18' }) }],
   ['primary-without-patroni', { engine: postgresql({ standalone: true }), replicas: 1 }, { engine: postgresql() }],
 ];

@@ -76,8 +76,9 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   },
   accounts: {
     values: [{ image: 'a/curl:1' }, { image: 'b/curl:1' }],
-    props: { credentials: Credentials.generated() },
+    props: { tlsSecretName: undefined },
   },
+  tls: { values: [false], props: { tlsSecretName: undefined } },
   tlsSecretName: { values: ['certificate', 'other'], props: { tlsSecretName: undefined } },
   tlsSecretKeys: { values: [keys('a-'), keys('b-')], props: { tlsSecretName: 'certificate' } },
   clients: { values: [block('10.1.0.0/16'), block('10.2.0.0/16')] },

@@ -21,7 +21,7 @@ function synthesize(descriptor: Descriptor, databases: ApplicationDatabase[], ap
 describe.each(CASES)('$name', ({ name, descriptor, environment, password, reserved, invalid = [], longest }) => {
   test('an application gets the address of its database, and the password from the Secret of its login', () => {
     const pod = synthesize(descriptor, [shop, stock], 'stock').find(({ kind }) => kind === 'Pod');
-    expect(pod.spec.containers[0].env.filter((each: any) => !each.name.endsWith('_CA_FILE'))).toEqual([
+    expect(pod.spec.containers[0].env.filter((each: any) => !/_CA_(FILE|CERTS)$/.test(each.name))).toEqual([
       ...Object.entries(environment).map(([variable, value]) => ({ name: variable, value })),
       { name: password, valueFrom: { secretKeyRef: { name: 'db-login-clerk', key: 'password' } } },
     ]);

@@ -74,6 +74,6 @@ test('servers of MongoDB that lack the script get the commands of mongosh', () =
 
 test('more servers of etcd have to be added as members', () => {
   expect(stops(manifests('etcd', 3), manifests('etcd', 5))).toContain(
-    'etcdctl member add db-4 --learner --peer-urls=http://db-4.db-headless:2380',
+    'etcdctl member add db-4 --learner --peer-urls=https://db-4.db-headless:2380',
   );
 });

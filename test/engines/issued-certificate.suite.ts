@@ -7,6 +7,11 @@ import { Fixture } from '../fixture/fixture';
 import { survives } from '../fixture/judge';
 import { commandsOfRefusal } from '../refusals/advice';
 import { readSecret } from '../fixture/secrets';
+import { hostOf } from '../fixture/target';
+import { MARIADB } from './mariadb/target';
+import { POSTGRESQL } from './postgresql/target';
+import { VALKEY } from './valkey/target';
+import { withDatabase } from './shared/steps';
 import { withOpenssl } from './shared/renewal';
 
 const STEPS = snippets('how-to/run-a-database', 'sh', 'kubectl patch secret search-issued-ca').map(({ text }) =>
@@ -77,3 +82,35 @@ describe.each([OPENSEARCH, ELASTICSEARCH])('$descriptor.title', (target) => {
     await database.settled();
   });
 });
+
+test.each([
+  { title: 'PostgreSQL', target: POSTGRESQL },
+  { title: 'Valkey', target: VALKEY },
+  { title: 'an asynchronous replica', target: MARIADB, options: { asynchronous: true } },
+])('$title offers a certificate that lasts minutes', ({ target, options }) =>
+  withDatabase(
+    target,
+    { options, props: { replicas: options ? 2 : 3 }, connect: { withTls: {} } },
+    async (database) => {
+      const { cluster, client, pods, runs } = database;
+      const current = () => new X509Certificate(readSecret(cluster, 'shop-issued-certificate')['tls.crt']);
+      const isServed = async () => {
+        const serials = await Promise.all(pods.map((pod) => client.ask<string>('served', { server: hostOf(pod) })));
+        return serials.every((serial) => serial === current().serialNumber);
+      };
+      const outliveOne = async () => {
+        await cluster.type('kubectl set env deployment/shop-accounts -c passwords CERTIFICATE_SECONDS=300');
+        await cluster.type('kubectl rollout status deployment/shop-accounts');
+        await cluster.type('kubectl delete secret shop-issued-certificate');
+        await cluster.until('it is issued again', () => 'tls.crt' in readSecret(cluster, 'shop-issued-certificate'));
+        const { validToDate, serialNumber } = current();
+        await cluster.until('the servers show it', isServed);
+        await cluster.until('it is renewed', () => current().serialNumber !== serialNumber);
+        await cluster.until('the servers show the next one', isServed);
+        await cluster.until('the first one has expired', () => Date.now() > validToDate.getTime());
+      };
+      await survives(database, 'the issued certificate is renewed', outliveOne, { table: 'disasters' });
+      expect(database.runs).toEqual(runs);
+    },
+  ),
+);

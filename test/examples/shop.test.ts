@@ -25,7 +25,7 @@ describe.each([
     const api = ofKind('Deployment').find(({ metadata }) => metadata.name === 'api');
     const [container] = api.spec.template.spec.containers;
     expect(variable(container, 'DATABASE_URL')).toContain(`@${host}`);
-    expect(variable(container, 'REDIS_URL')).toMatch(/^redis:\/\/.*@queue-read-write/);
+    expect(variable(container, 'REDIS_URL')).toMatch(/^rediss:\/\/.*@queue-read-write/);
   });
 
   test('the migration has the image of the application, and connects directly', () => {

@@ -22,7 +22,7 @@ test('a database with an application and a migration', () => {
 test.each<[string, Partial<StatefulDatabaseProps>]>([
   ['storage: 20Gi', { storage: Size.gibibytes(20) }],
   ['work_mem: 8MB', { engine: Engine.postgresql({ version: '17', parameters: { work_mem: '8MB' } }) }],
-  ['certificate', { tlsSecretName: 'certificate' }],
+  ['own-certificate', { tlsSecretName: 'own-certificate' }],
   ['backups.keep: 14', { backups: Backups.toClaim(backupClaim(), { keep: 14 }) }],
 ])('shows the choice %s', (text, props) => {
   expect(USUAL).not.toContain(text);

@@ -100,7 +100,9 @@ export const OTHER_USES: { readonly [field: string]: string } = {
   bucket: database(`initialData: InitialData.fromArchive({ bucket: ${BUCKET}, FIELD })`),
   history: database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`),
   time: database(`initialData: InitialData.fromBackups(${BUCKET}, { FIELD })`),
-  withoutTls: withShop('shop.connect(api, { FIELD })'),
+  withoutTls: withShop('shop.connect(api, { tls: false, FIELD })'),
+  'ApplicationOptions.tls': withShop('shop.connect(api, { FIELD })'),
+  'ConnectionSecretOptions.tls': withShop("shop.addConnectionSecret('login', { caFile: '/ca.crt', FIELD })"),
   wholeServer: `${database("engine: Engine.valkey({ version: '9.1' })")} db.addDatabase('shop', { wholeServer: false, FIELD })`,
 };
 
@@ -176,6 +178,7 @@ export const VALUES: { readonly [key: string]: string } = {
   'time': "'2026-01-01T00:00:00Z'",
   'ConnectOptions.service': "'read-only'",
   'ConnectionSecretOptions.caFile': "'/etc/ca.crt'",
+  'ApplicationOptions.tls': 'false',
   'ConnectionSecretOptions.pooled': 'true',
   'ImportOptions.databases': "{ shop: 'sample' }",
   'PostgresqlUpgrade.version': "'15'",

@@ -29,7 +29,7 @@ test.each(PROGRAMS)('program $# of $page', ({ text }) => {
     .flatMap(({ consequences }) => consequences)
     .filter((each) => isSerious(each) || each.rule === 'finding');
   const isOfLibrary = ({ name }: { name: string }) => plan.sets.some((set) => name.startsWith(`${set.name}-`));
-  expect([
+  const noise = [
     ...[...report.diagnostics, ...suggestions.map(({ diagnostic }) => diagnostic)].map(({ message }) => message),
     // A Secret that the program leaves to its user is rightly named.
     ...objections.map(({ details }) => details[0].lines[0]).filter((line) => !line.includes('need Secret broker-')),
@@ -37,6 +37,9 @@ test.each(PROGRAMS)('program $# of $page', ({ text }) => {
     ...(planText(plan).match(/.*(?:Not checked|cdk8s-stateful\/|SETTINGS|PGDATA).*/g) ?? []),
     // The library's own additions to its pods must not pass for those of the program.
     ...(text.includes('.workload') ? [] : (manifests.match(/\\n(?:workload\.|patch: )[^\\]*/g) ?? [])),
-  ]).toEqual([]);
+  ];
+  // MySQL's driver for Java and a chart take no CA from `connect`, so they are rightly named.
+  const hasPlain = /liquibase|addConnectionSecret/.test(text);
+  expect(noise.filter((line) => !(hasPlain && line.endsWith('without verified TLS')))).toEqual([]);
   expect([report.exitCode, plan.exitCode]).toEqual([0, 0]);
 });

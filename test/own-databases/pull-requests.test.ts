@@ -51,7 +51,7 @@ test.each([
   ],
   ['backups.retention: 14 days -> 30 days', 'days(14)', 'days(30)', '1 database changes'],
   ['backups: toBucket -> not set', 'backups:', '// backups:', `${STOP} orders loses its backups`],
-  ['addCertificate() removed', 'orders.addCertificate();', '', `${STOP} orders loses TLS`],
+  ['addCertificate() removed', 'orders.addCertificate();', '', `${STOP} orders breaks`],
   ['addAlerts() removed', 'orders.addAlerts', '//', `${CHECK} orders loses its alerts`],
   ['the database is removed', PRODUCTION, '', `${STOP} orders is removed`],
 ])('%s', (changes, from, to, heading) => {

@@ -37,7 +37,7 @@ describe.each(Object.entries(USES))('%s', (struct, use) => {
     const value = VALUES[`${struct}.${field}`] ?? VALUES[field] ?? VALUES[type];
     expect(value).toBeDefined();
     const [without, sample] = ['', `${field}: ${value}`].map((text) =>
-      (OTHER_USES[field] ?? use).replace('FIELD', text),
+      (OTHER_USES[`${struct}.${field}`] ?? OTHER_USES[field] ?? use).replace('FIELD', text),
     );
     expect(ofProgram(sample) !== ofProgram(without)).toBe(true);
   });

@@ -1,9 +1,18 @@
 /** Goal: a certificate that the database issues needs nothing from the user, and no merge changes its CA unnoticed. */
-import { Chart, Size, Testing, Yaml } from 'cdk8s';
+import { Chart, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { planOf } from './manifests';
 import { proofOf } from '../../examples/proof';
-import { Credentials, Engine, Guarantee, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import {
+  Credentials,
+  DatabaseEngine,
+  Engine,
+  Guarantee,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  UpdateStrategy,
+} from '../../src';
 import { planText } from '../../src/report/plan/text';
+import { ENGINES } from '../engines';
 import { deployment } from '../connections/clients';
 
 type Program = (servers: StatefulDatabase, chart: Chart) => unknown;
@@ -28,10 +37,14 @@ const answer = (before: any[], after: any[]): string =>
   planText(planOf(Yaml.stringify(...before), Yaml.stringify(...after))).replace(/\s+/g, ' ');
 const issues = (objects: any[]): boolean => JSON.stringify(objects).includes('db-issued-ca');
 
-test('it starts from nothing', () => {
-  const text = Yaml.stringify(...objectsOf({}, (servers) => servers.require(Guarantee.startsFromNothing())));
-  expect(proofOf([{ path: 'shop.yaml', text }]).exitCode).toBe(0);
-});
+test.each([...ENGINES, { name: 'redis', version: '8.2' }])(
+  'the shortest $name needs no Secret',
+  ({ name, version }) => {
+    const engine = (Engine as any)[name]({ version });
+    const objects = objectsOf({ engine }, (servers) => servers.require(Guarantee.startsFromNothing()));
+    expect(proofOf([{ path: 'shop.yaml', text: Yaml.stringify(...objects) }]).exitCode).toBe(0);
+  },
+);
 
 test.each<[string, any[]]>([
   ['a Secret of the user', objectsOf({ tlsSecretName: 'own' })],
@@ -101,4 +114,57 @@ test('a client in another namespace adds its name, restarts no server, and does 
   );
   expect(sources.find(({ secret }: any) => secret?.name === 'db-issued-certificate').secret.optional).toBe(true);
   expect(answer(objectsOf(props), connected)).toMatch(/^(?!.*ROLLS db ).*Exit 0/);
+});
+
+describe('a running database without a certificate', () => {
+  const versions = (engine: DatabaseEngine, program?: Program, replicas = 3): [any[], any[]] => [
+    objectsOf({ engine, replicas, tls: false }, program),
+    objectsOf({ engine, replicas }, program),
+  ];
+  const connecting =
+    (strategy?: object, tls?: boolean): Program =>
+    (servers, chart) => {
+      const api = deployment(chart);
+      if (strategy) api.addJsonPatch(JsonPatch.add('/spec/strategy', strategy));
+      servers.addDatabase('shop').connect(api, { url: 'URL', tls });
+    };
+  const postgresql = Engine.postgresql({ version: '17' });
+
+  test('offers TLS after a rollout, and its applications wait for that', () => {
+    expect(answer(...versions(postgresql, connecting()))).toMatch(/new pods of Deployment api wait.*Exit 0/);
+    expect(answer(...versions(Engine.mariadb({ version: '11.8' })))).toMatch(/stopped at once.*Exit 0/);
+  });
+
+  test.each([{ type: 'Recreate' }, { rollingUpdate: { maxUnavailable: 1 } }])(
+    'keeps an application with %j from stopping meanwhile',
+    (strategy) => {
+      expect(answer(...versions(postgresql, connecting(strategy)))).toMatch(/api would stop first.*tls: false.*Exit 1/);
+      expect(answer(...versions(postgresql, connecting(strategy, false)))).toContain('Exit 0');
+      const [plain, secure] = [false, undefined].map((tls) =>
+        objectsOf({ engine: postgresql }, connecting(strategy, tls)),
+      );
+      expect(answer(plain, secure)).toContain('Exit 0');
+    },
+  );
+
+  test.each([
+    Engine.etcd({ version: '3.7.1', isFormed: true }),
+    Engine.zookeeper(),
+    Engine.nats({ version: '2.14.2' }),
+    Engine.cassandra({ version: '5.0' }),
+  ])('$applicationName has to stay open, or to stop', (engine) => {
+    expect(answer(...versions(engine))).toMatch(/write tls: false.*merge.*delete db-0, db-1, db-2 at once.*Exit 1/);
+  });
+
+  test('keeps applications from waiting for servers that nobody replaces', () => {
+    const props = { engine: postgresql, updateStrategy: UpdateStrategy.onDelete() };
+    const [plain, secure] = [false, undefined].map((tls) => objectsOf({ ...props, tls }, connecting()));
+    expect(answer(plain, secure)).toMatch(/until you have replaced each server.*tls: false.*Exit 1/);
+    expect(answer(plain, objectsOf(props, connecting(undefined, false)))).toContain('Exit 0');
+  });
+
+  test('a single server has a choice only if its clients would be refused', () => {
+    expect(answer(...versions(Engine.zookeeper(), undefined, 1))).toMatch(/clients lack.*tls: false.*Exit 1/);
+    expect(answer(...versions(Engine.cassandra({ version: '5.0' }), undefined, 1))).toContain('Exit 0');
+  });
 });

@@ -115,7 +115,10 @@ describe('a certificate', () => {
 
   /** The rows for adding it, and for removing it. */
   function switches(props: Props): string[][] {
-    const [plain, encrypted] = [database(props), database({ ...props, tlsSecretName: 'certificate' })];
+    const [plain, encrypted] = [
+      database({ ...props, tls: false }),
+      database({ ...props, tlsSecretName: 'certificate' }),
+    ];
     return [rowsOf(plain, encrypted), rowsOf(encrypted, plain)];
   }
 
@@ -148,7 +151,7 @@ describe('a certificate', () => {
     'stops the plan if one $name server becomes three with it',
     (descriptor) => {
       const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
-      const single = database({ ...props, replicas: 1 });
+      const single = database({ ...props, replicas: 1, tls: false });
       expect(rowsOf(single, database({ ...props, tlsSecretName: 'a' }))).toContainEqual(
         expect.stringMatching(RAISE_LATER),
       );
@@ -157,12 +160,16 @@ describe('a certificate', () => {
   );
 
   test('rolls if PostgreSQL gets a further standby with it, which can copy a primary without one', () => {
-    for (const replicas of [1, 2]) expect(passes(database({ replicas }), database({ tlsSecretName: 'a' }))).toBe(true);
+    for (const replicas of [1, 2])
+      expect(passes(database({ replicas, tls: false }), database({ tlsSecretName: 'a' }))).toBe(true);
   });
 
   test('only restarts a single server, or one that has another', () => {
     const edits = [
-      [{ replicas: 1 }, { replicas: 1, tlsSecretName: 'a' }],
+      [
+        { replicas: 1, tls: false },
+        { replicas: 1, tlsSecretName: 'a' },
+      ],
       [{ tlsSecretName: 'a' }, { tlsSecretName: 'b' }],
     ];
     for (const [old, written] of edits) expect(passes(database(old), database(written))).toBe(true);

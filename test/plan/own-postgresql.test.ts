@@ -78,7 +78,7 @@ describe.each([
 
 test('a new certificate restarts the servers, and no other pod is taken for one', () => {
   const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'key' });
-  const before = synthesize({ replicas: 3 });
+  const before = synthesize({ replicas: 3, tls: false });
   const after = synthesize({ replicas: 3, backups: Backups.toBucket(bucket), edit: (db) => db.addCertificate() });
   const text = textOf(before, after);
   expect(text).toMatch(/ROLLS db .*restarts db-2, db-1, db-0.*only those with encryption can connect/);

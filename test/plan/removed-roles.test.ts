@@ -136,5 +136,7 @@ test('the last role is locked if the accounts Deployment stays, and stops the me
       manifests(() => {}, props),
     );
   expect(last({})).toMatch(LOCKED);
-  expect(last({ credentials: present.Credentials.fromSecretName('own') })).toMatch(/reader may still log in.*Exit 1/);
+  expect(last({ tls: false, credentials: present.Credentials.fromSecretName('own') })).toMatch(
+    /reader may still log in.*Exit 1/,
+  );
 });

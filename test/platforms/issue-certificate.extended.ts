@@ -16,7 +16,22 @@ const isSignedBy = (authority: X509Certificate) =>
   certificate().checkIssued(authority) && certificate().verify(authority.publicKey);
 const daysOf = ({ validToDate }: X509Certificate) => Math.round((validToDate.getTime() - Date.now()) / DAY);
 
+function rollOut(name: string, status: object, secretName = 'certificate'): void {
+  const spec = { replicas: 3, template: { spec: { volumes: [{ name: 'certificates', secret: { secretName } }] } } };
+  api.workloads.set(name, {
+    metadata: { generation: 2 },
+    spec,
+    status: { observedGeneration: 2, replicas: 3, ...status },
+  });
+}
+
 async function startIssuer(seconds = 365 * 86_400): Promise<void> {
+  for (const name of ['db', 'db-pooler']) rollOut(name, { updatedReplicas: 3 });
+  await launch(seconds);
+  await until(isReady);
+}
+
+async function launch(seconds = 365 * 86_400, variables: object = {}): Promise<void> {
   write('accounts/sources', 'admin.password\tdb-credentials\tpassword\n');
   write('accounts/certificate-names', '*.db-headless\ndb-client\n');
   await start({
@@ -25,8 +40,8 @@ async function startIssuer(seconds = 365 * 86_400): Promise<void> {
     CERTIFICATE_SECONDS: `${seconds}`,
     COMMON_NAME: 'db',
     OPENSSL,
+    ...variables,
   });
-  await until(isReady);
 }
 
 async function changes(secret: string, act: () => void): Promise<void> {
@@ -141,4 +156,58 @@ test('a name that OpenSSL refuses leaves the certificate as it is', async () => 
   write('accounts/certificate-names', 'db-client\n${UNKNOWN}.example.com\n');
   await until(() => log.includes('Refused (certificate-not-issued)'));
   expect(issued()).toEqual(before);
+});
+
+const offered = () => Object.keys(issued()).filter((key) => key.endsWith('-ca.crt'));
+
+async function nextRound(): Promise<void> {
+  const reads = () => api.requests.filter((request) => request === 'get ca').length;
+  const before = reads();
+  write('logins/refused-at', `${before}`);
+  await until(() => reads() > before);
+  await sleeps(3);
+}
+
+test('clients get the CA when all servers have the certificate, and behind the pooler when that has it too', async () => {
+  rollOut('db-pooler', { updatedReplicas: 1 });
+  await launch();
+  await until(isReady);
+  const unfinished: [object, string?][] = [
+    [{}],
+    [{ updatedReplicas: 2 }],
+    [{ updatedReplicas: 3, observedGeneration: 1 }],
+    [{ updatedReplicas: 3 }, 'another'],
+  ];
+  for (const [status, secretName] of unfinished) {
+    rollOut('db', status, secretName);
+    await nextRound();
+    expect([offered(), isReady()]).toEqual([[], true]);
+  }
+  await changes('certificate', () => rollOut('db', { updatedReplicas: 3 }));
+  expect(offered()).toEqual(['offered-ca.crt']);
+  await changes('certificate', () => rollOut('db-pooler', { updatedReplicas: 3 }));
+
+  // A later rollout keeps both keys, and they follow the CA.
+  rollOut('db', { updatedReplicas: 1 });
+  await takeStep('trust');
+  expect(offered().map((key) => issued()[key])).toEqual([issued()['ca.crt'], issued()['ca.crt']]);
+}, 90_000);
+
+test('servers that cannot be mixed get no certificate until all have stopped, and then clients get their own', async () => {
+  rollOut('db', { updatedReplicas: 1 });
+  await launch(undefined, { NEEDS_FULL_STOP: 'yes', CLIENT_SECRET: 'client' });
+  await until(() => log.includes('servers-without-certificate'));
+  expect([issued(), api.get('client'), api.get('ca'), isReady()]).toEqual([{}, {}, {}, false]);
+
+  rollOut('db', { updatedReplicas: 3 });
+  await until(isReady);
+  const client = api.get('client');
+  const own = new X509Certificate(client['tls.crt']);
+  expect([own.subject, own.subjectAltName, own.keyUsage]).toEqual(['CN=db-client', undefined, ['1.3.6.1.5.5.7.3.2']]);
+  expect([own.verify(trusted()[0].publicKey), client['ca.crt']]).toEqual([true, issued()['ca.crt']]);
+  expect(certificate().checkPrivateKey(createPrivateKey(client['tls.key']))).toBe(false);
+  expect(client['keystore.pem']).toBe(client['tls.key'] + client['tls.crt']);
+
+  await changes('client', () => api.set('ca', { ...api.get('ca'), replacement: 'finish' }));
+  expect(new X509Certificate(api.get('client')['tls.crt']).verify(trusted()[0].publicKey)).toBe(true);
 });

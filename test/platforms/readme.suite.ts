@@ -72,6 +72,7 @@ beforeEach(() => {
     HELPERS.curl.image,
     withRegistry('postgres:17-trixie'),
     withRegistry(HELPERS.curl.image),
+    withRegistry(HELPERS.haproxy.image),
     patroniImageOf({ version: '17' }),
   );
 });

@@ -15,6 +15,8 @@ export class SecretsApi {
   public readonly requests: string[] = [];
   public readonly forbidden = new Set<string>();
   public allowsWatches = true;
+  /** The StatefulSets and Deployments, by name. */
+  public readonly workloads = new Map<string, object>();
   /** The status and the body with which an existing Secret is sent. */
   public answer = (secret: object): [number, string] => [200, JSON.stringify(secret, undefined, 2)];
   private readonly secrets = new Map<string, any>();
@@ -68,7 +70,9 @@ export class SecretsApi {
     const refuse = (code: number) => response.writeHead(code).end(JSON.stringify({ kind: 'Status', code }));
     const object = this.secrets.get(name);
     this.requests.push(`${verb} ${name}`);
-    if (this.forbidden.has(name) || (verb === 'watch' && !this.allowsWatches)) {
+    if (pathname.startsWith('/apis/apps/v1/') && this.workloads.has(name)) {
+      response.end(JSON.stringify(this.workloads.get(name), undefined, 2));
+    } else if (this.forbidden.has(name) || (verb === 'watch' && !this.allowsWatches)) {
       refuse(403);
     } else if (verb === 'watch') {
       this.watches.push({ name, response });

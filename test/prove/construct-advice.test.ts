@@ -102,6 +102,8 @@ const OF_OTHER_OBJECTS: readonly string[] = [
   'hygiene/growth',
   // An option of the engine, which the rule's own test applies.
   'hygiene/helper-versions',
+  // The same for options of `connect`.
+  'hygiene/plain-connections',
   // The rule has its own words for a construct, which a mistake above gets.
   'hygiene/image-user',
 ];

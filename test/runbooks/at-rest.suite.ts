@@ -3,6 +3,9 @@ import { createSite, deploy, EXAMPLE } from './production';
 import { bytesIn } from '../../src/manifest/quantity';
 import { Store } from '../continuous/store';
 import { untilLogged } from '../engines/postgresql/waits';
+import { ETCD } from '../engines/etcd/target';
+import { endedAfter } from '../engines/shared/drill';
+import { withDatabase } from '../engines/shared/steps';
 import type { Fixture } from '../fixture/fixture';
 import { pause } from '../nodes/processes';
 
@@ -19,17 +22,10 @@ function statisticsOf({ cluster }: Fixture, name: string) {
   return { time: Date.parse(cpu.time), nanoseconds: cpu.usageCoreNanoSeconds, bytes: memory.workingSetBytes };
 }
 
-let site: Fixture;
-afterAll(() => site?.end());
-
-test('at rest, each pod uses less memory than it requests', async () => {
-  site = createSite();
-  new Store(site.cluster);
-  await deploy(site, EXAMPLE);
-  await untilLogged(site, 'orders-', 'postgresql', /expire command end: completed/);
+/** @returns the number of containers of each pod that runs */
+async function measure(site: Fixture): Promise<number[]> {
   await pause(SETTLING_SECONDS);
-  const pods = site.cluster.podsNamed('orders-').filter(({ status }) => status.phase === 'Running');
-  expect(pods).toHaveLength(4);
+  const pods = site.cluster.podsNamed(`${site.name}-`).filter(({ status }) => status.phase === 'Running');
   const before = pods.map(({ name }) => statisticsOf(site, name));
   await pause(MEASURED_SECONDS);
   pods.forEach(({ name, spec, metadata }, index) => {
@@ -45,4 +41,19 @@ test('at rest, each pod uses less memory than it requests', async () => {
     );
     expect(bytes).toBeLessThan(requested);
   });
-});
+  return pods.map(({ spec }) => spec.containers.length);
+}
+
+test('at rest, each pod uses less memory than it requests', () =>
+  endedAfter(createSite(), async (site) => {
+    new Store(site.cluster);
+    await deploy(site, EXAMPLE);
+    await untilLogged(site, 'orders-', 'postgresql', /expire command end: completed/);
+    expect(await measure(site)).toHaveLength(4);
+  }));
+
+test('a certificate costs one container, in a database that had no Deployment', () =>
+  withDatabase(ETCD, { props: { replicas: 1 } }, async (database) => {
+    // The pod of the server has two.
+    expect((await measure(database)).sort()).toEqual([1, 2]);
+  }));

@@ -13,6 +13,8 @@ import { planned } from '../plan/database-program';
 /** The last release in which a program without `defaults` got other defaults. */
 const LAST_WITH_EARLIER_DEFAULTS: Release = '1.7.0';
 
+const STAYING_OPEN = ['cassandra', 'etcd', 'nats', 'zookeeper'];
+
 const FIXED_PRIMARY = 'a fixed primary';
 
 interface OldDatabase {
@@ -65,6 +67,8 @@ async function readOldVolumes(database: Fixture, { title, release, edit, old }: 
   const oldClaims = claims();
 
   if (database.target.descriptor.name === 'valkey') database.keep(keepingPrefix(edit));
+  // closing.suite.ts has the other choice.
+  if (STAYING_OPEN.includes(database.target.descriptor.name)) database.keep({ props: { tls: false } });
   const present = database.synthesize();
   const { exitCode, commands } = planned(Yaml.stringify(...database.objects), Yaml.stringify(...present));
   expect(exitCode).toBe(1);

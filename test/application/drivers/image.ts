@@ -7,9 +7,9 @@ import { copyStep, nodeImage, NPM_INSTALL } from '../images';
 
 export const VERSIONS: { readonly [client: string]: string } = {
   ...JSON.parse(readFileSync(join(__dirname, 'package.json'), 'utf8')).dependencies,
-  psycopg: '3.2.10',
-  jdbc: '42.7.8',
-  pgx: '5.13.0',
+  psycopg: '3.3.11',
+  jdbc: '42.7.15',
+  pgx: '5.14.1',
 };
 
 /** The commands of the clients that are not for Node. */

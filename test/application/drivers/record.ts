@@ -9,6 +9,8 @@ export interface DriverResult {
   readonly form: string;
   readonly plain: boolean;
   readonly encrypted: boolean;
+  /** Whether it works with the certificate that the database issues, and refuses another CA. */
+  readonly byDefault: boolean;
   readonly checksAuthority: boolean;
   readonly checksName: boolean;
   readonly hasTimeLimit: boolean;

@@ -75,7 +75,7 @@ test('with five servers, all have the tables and the first three vote', () => {
     remote_servers: { db },
   } of servers) {
     expect(db.shard.replica).toEqual(
-      [0, 1, 2, 3, 4].map((ordinal) => ({ host: `db-${ordinal}.db-headless`, port: '9000' })),
+      [0, 1, 2, 3, 4].map((ordinal) => ({ host: `db-${ordinal}.db-headless`, port: '9441', secure: '1' })),
     );
   }
   expect(servers.map(({ keeper_server: keeper }) => keeper?.server_id)).toEqual(['1', '2', '3', undefined, undefined]);
@@ -85,7 +85,9 @@ test('with five servers, all have the tables and the first three vote', () => {
     port: '9234',
   }));
   for (const { keeper_server: keeper } of servers.slice(0, 3)) expect(keeper.raft_configuration.server).toEqual(voters);
-  expect(files['server.xml'].zookeeper.node).toEqual(voters.map(({ hostname }) => ({ host: hostname, port: '9181' })));
+  expect(files['server.xml'].zookeeper.node).toEqual(
+    voters.map(({ hostname }) => ({ host: hostname, port: '9181', secure: '1' })),
+  );
 });
 
 test('Keeper starts with a new folder when one server becomes three, so that empty servers cannot outvote the old one', () => {

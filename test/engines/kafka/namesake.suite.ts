@@ -27,6 +27,23 @@ async function breakConnections({ cluster }: Fixture): Promise<void> {
   for (const pod of PODS) cluster.pod(pod).setCutOff(false);
 }
 
+test('servers with a CA of their own find each other again by themselves', async () => {
+  const [database, namesake] = [1, 2].map(() => new Fixture(KAFKA, { props: { tlsSecretName: undefined } }));
+  try {
+    await Promise.all([database.start(), namesake.start()]);
+    const recording = await database.record();
+    const correctNames = misdirect(database, namesake);
+    await breakConnections(database);
+    await pause(RETRY);
+    expect(await findMisconnected(database)).toEqual([]);
+    correctNames();
+    expect(await judge(database, recording)).toMatchObject({ lost: [], foreign: [] });
+  } finally {
+    await namesake.cluster.end();
+    await database.cluster.end();
+  }
+});
+
 test('without a NetworkPolicy, servers stay connected to another cluster until their pods are deleted', async () => {
   const database = new Fixture(KAFKA);
   const namesake = new Fixture(KAFKA);

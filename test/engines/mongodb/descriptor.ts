@@ -16,7 +16,8 @@ export const mongodb: Descriptor = {
   },
   applications: {
     environment: {
-      MONGODB_URI: 'mongodb://db-client/stock?replicaSet=db&authSource=admin&connectTimeoutMS=5000',
+      MONGODB_URI:
+        'mongodb://db-client/stock?replicaSet=db&authSource=admin&tls=true&tlsCAFile=/etc/db-authority/ca.crt&connectTimeoutMS=5000',
       MONGODB_DATABASE: 'stock',
       MONGODB_USER: 'clerk',
     },

@@ -20,7 +20,7 @@ test.each<[string, DatabaseEngine, string]>([
     expect.arrayContaining([
       { name: 'HOST', value: host },
       { name: 'KEEP', value: '2' },
-      { name: 'CERTIFICATES', value: '' },
+      { name: 'CERTIFICATES', value: '/certificates' },
     ]),
   );
 });

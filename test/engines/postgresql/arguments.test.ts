@@ -7,7 +7,7 @@ const ARGS = '/spec/template/spec/containers/0/args';
 function standalone(parameters: { [name: string]: string }, patches: JsonPatch[]) {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17', standalone: true, parameters });
-  const props = { engine, replicas: 1, storage: Size.gibibytes(1) };
+  const props = { engine, replicas: 1, tls: false, storage: Size.gibibytes(1) };
   ApiObject.of(new StatefulDatabase(chart, 'db', props).workload).addJsonPatch(...patches);
   return chart;
 }

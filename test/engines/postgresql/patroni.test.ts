@@ -149,7 +149,7 @@ describe('plan', () => {
     ],
     ['to an upgrade', FAILOVER, { ...FAILOVER, version: '18', upgradeFrom: { version: '17' } }, {}],
   ])('rolls %s', (_, before, after, props) => {
-    const found = consequences(synth(before), synth(after, props));
+    const found = consequences(synth(before, { tls: !('tlsSecretName' in props) }), synth(after, props));
     expect(found).not.toEqual([]);
     expect(found.filter(({ fails }) => fails)).toEqual([]);
   });

@@ -51,19 +51,24 @@ test('a database synthesizes these objects', () => {
       .map(({ kind, metadata }) => `${kind} ${metadata.name.replace(/-[\da-f]{8}$/, '')}`)
       .sort(),
   ).toEqual([
+    'ConfigMap db-accounts',
     'ConfigMap db-configuration',
     'ConfigMap db-scripts',
+    'Deployment db-accounts',
     'Job db-record',
     'NetworkPolicy db',
     'PodDisruptionBudget db-disruption-budget',
     'Role db',
+    'Role db-accounts',
     'Role db-record',
     'RoleBinding db',
+    'RoleBinding db-accounts',
     'RoleBinding db-record',
     'Service db-headless',
     'Service db-read-only',
     'Service db-read-write',
     'ServiceAccount db',
+    'ServiceAccount db-accounts',
     'ServiceAccount db-deletion-protection',
     'ServiceAccount db-record',
     'StatefulSet db',
@@ -195,7 +200,7 @@ test('backup and restore connect to the primary, with TLS if the servers have ce
     backups: Backups.toClaim(claim, { schedule: Cron.schedule({ minute: '0', hour: '3' }) }),
     initialData: InitialData.fromBackupsInClaim(claim, { file: 'db-20260102T030000Z.sql.gz' }),
   };
-  const plain = database({ version: '17' }, props);
+  const plain = database({ version: '17' }, { ...props, tls: false });
   const encrypted = database({ version: '17' }, { ...props, tlsSecretName: 'db-certificate' });
   const cronJob = plain.find((object) => object.kind === 'CronJob');
   expect(cronJob.spec).toMatchObject({ schedule: '0 3 * * *', concurrencyPolicy: 'Forbid' });
@@ -328,8 +333,10 @@ test.each([undefined, { image: 'patroni' }])('a larger claim restarts no server,
   expect(large).toEqual(small);
 });
 
-test('a standalone server has half the lines, and the claims and Services of the others', () => {
-  const [small, other] = [true, false].map((standalone) => database({ version: '17', standalone }, { replicas: 1 }));
+test('a standalone server has half the lines beside the issuer, and the claims and Services of the others', () => {
+  const [small, other] = [true, false].map((standalone) =>
+    database({ version: '17', standalone }, { replicas: 1, tls: false }),
+  );
   const lasting = (objects: any[]) =>
     objects
       .filter(({ kind }) => ['Service', 'StatefulSet'].includes(kind))

@@ -51,8 +51,13 @@ export function samplesOf(descriptor: Descriptor, release: string): Sample[] {
           storage: Size.gibibytes(1),
           ...secretsOf(descriptor, sample.name),
           ...sample,
+          // The manual has users of these engines write that, unless they have a certificate.
+          ...(library === present && staysOpen(engine, { ...secretsOf(descriptor), ...sample }) && { tls: false }),
         });
         return Yaml.stringify(...Testing.synth(chart));
       },
     }));
 }
+
+const staysOpen = (engine: any, props: { tlsSecretName?: string }): boolean =>
+  engine.issuance?.needsFullStop === true && props.tlsSecretName === undefined;

@@ -37,8 +37,20 @@ test('clients find the primary through Sentinel or the proxy, and a Service for 
   );
   expect(services.map(({ metadata, spec }) => [metadata.name, spec.ports])).toEqual([
     ['db-sentinel', [{ name: 'sentinel', port: 26379 }]],
-    ['db-read-only', [{ name: 'valkey', port: 6379 }]],
-    ['db-read-write', [{ name: 'valkey', port: 6379, targetPort: 6380 }]],
+    [
+      'db-read-only',
+      [
+        { name: 'valkey', port: 6379 },
+        { name: 'tls', port: 6390 },
+      ],
+    ],
+    [
+      'db-read-write',
+      [
+        { name: 'valkey', port: 6379, targetPort: 6380 },
+        { name: 'tls', port: 6390, targetPort: 6391 },
+      ],
+    ],
   ]);
 });
 
@@ -152,9 +164,10 @@ test('for a scale-down, plan advises neither a failover that loses writes, nor t
 describe('a standalone server', () => {
   const standalone = Yaml.stringify(...database({ standalone: true }, { replicas: 1 }));
 
-  test('takes less than half the lines of the others', () => {
-    const replicated = Yaml.stringify(...database());
-    expect(standalone.split('\n').length).toBeLessThan(replicated.split('\n').length / 2);
+  test('takes less than half the lines of the others, without the issuer that both have', () => {
+    const lines = (objects: any[]) => Yaml.stringify(...objects).split('\n').length;
+    const alone = database({ standalone: true }, { replicas: 1, tls: false });
+    expect(lines(alone)).toBeLessThan(lines(database({}, { tls: false })) / 2);
   });
 
   test('refuses replicas and a Sentinel', () => {

@@ -17,7 +17,7 @@ function start(folder: string, podName: string, { servers = 3, environment = {} 
   mkdirSync(join(folder, 'version-2'), { recursive: true });
   writeFileSync(join(folder, 'version-2/currentEpoch'), '1');
   const text = ensemble()
-    .find(({ kind }) => kind === 'ConfigMap')
+    .find(({ data }) => data?.['start.sh'])
     .data['start.sh'].replace('while sleep 10', 'while false')
     .replace('await_own_name "', ': "')
     .replace('/docker-entrypoint.sh', entrypoint);

@@ -14,8 +14,8 @@ const ruok = {
   timeoutSeconds: 5,
 };
 
-test('an ensemble synthesizes these objects', () => {
-  const objects = withScriptsInCommands(withoutProperties(ensemble()));
+test('an open ensemble synthesizes these objects', () => {
+  const objects = withScriptsInCommands(withoutProperties(ensemble({}, { tls: false })));
   const named = (kind: string, name: string) =>
     objects.find((each) => each.kind === kind && each.metadata.name === name);
   const expected = [
@@ -213,7 +213,9 @@ test('ZooKeeper serves its metrics itself', () => {
 
 test('settings of the user override the defaults, and a value with white space is refused', () => {
   expect(
-    configurationOf(ensemble({ configuration: { quorumListenOnAllIPs: 'false', maxSessionTimeout: '60000' } })),
+    configurationOf(
+      ensemble({ configuration: { quorumListenOnAllIPs: 'false', maxSessionTimeout: '60000' } }, { tls: false }),
+    ),
   ).toEqual([
     'quorumListenOnAllIPs=false',
     'admin.enableServer=false',

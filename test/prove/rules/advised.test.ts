@@ -32,6 +32,7 @@ const WITHOUT_ADVICE = [
   'hygiene/helper-versions',
   'hygiene/image-mirror',
   'hygiene/pending-claim',
+  'hygiene/plain-connections',
   'hygiene/script-variables',
   'hygiene/substitution',
 ];

@@ -23,7 +23,8 @@ it('names the option for each public image', () => {
   expect(findings.every(({ severity }) => severity === 'warning')).toBe(true);
   const imageFor = (option: string) => findings.find(({ advice }) => advice!.includes(option))!.advice!.split("'")[1];
   const mirrored = props(imageFor('exporterImage'), imageFor('rcloneImage'));
-  expect(check(shop({ props: mirrored, typed: advisedBy(findings), poolerImage: imageFor('addPooler') }))).toEqual([]);
+  const typed = advisedBy(findings).replace('accounts: {', `accounts: { opensslImage: '${imageFor('opensslImage')}',`);
+  expect(check(shop({ props: mirrored, typed, poolerImage: imageFor('addPooler') }))).toEqual([]);
 });
 
 it('accepts servers from a public registry', () => {

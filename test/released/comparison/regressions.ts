@@ -56,6 +56,9 @@ function findPod(objects: any[], { id, namespace }: Client): Pod | undefined {
   return listPods(objects).find((pod) => pod.id === id && pod.namespace === namespace);
 }
 
+/** connections/offered-tls.test.ts shows that a patch does not replace these. */
+const isAddedAfterPatches = ({ mountPath }: any): boolean => /-authority$|^\/etc\/database-ca-bundle$/.test(mountPath);
+
 /** A patch has to create a list that is missing, and then replaces the entries that a later release puts there. */
 function newLists(before: any[], after: any[]): string[] {
   const containersOf = (pod?: Pod): any[] => [...(pod?.spec.initContainers ?? []), ...(pod?.spec.containers ?? [])];
@@ -64,7 +67,9 @@ function newLists(before: any[], after: any[]): string[] {
     for (const container of containersOf(pod)) {
       const successor = containersOf(findPod(after, pod)).find(({ name }) => name === container.name);
       for (const field of ['env', 'envFrom', 'volumeMounts']) {
-        if (!container[field] && successor?.[field]) lists.push(`list: ${field} of ${container.name} in ${pod.id}`);
+        const entries: any[] = successor?.[field] ?? [];
+        if (!container[field] && !entries.every(isAddedAfterPatches))
+          lists.push(`list: ${field} of ${container.name} in ${pod.id}`);
       }
     }
   }

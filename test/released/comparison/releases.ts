@@ -14,7 +14,13 @@ export function compareWithLastRelease(program: Program, variation: Variation): 
   if (before instanceof Error) return variation === 'as written' && after instanceof Error ? [after.message] : [];
   const regressions = findRegressions(before, after);
   if (variation === 'as written' && !program.isPartial && !(after instanceof Error)) {
-    regressions.push(...findObjections(before, after));
+    // For these, the changelog has a step: `tls: false`, or a stop. updates/closing.suite.ts takes both.
+    const closed = after
+      .filter(({ metadata }) => metadata.annotations?.['cdk8s-stateful/issuance']?.includes('full-stop'))
+      .map(({ metadata }) => `plan: ${metadata.name}/certificates: `);
+    regressions.push(
+      ...findObjections(before, after).filter((line) => !closed.some((start) => line.startsWith(start))),
+    );
   }
   return regressions;
 }
