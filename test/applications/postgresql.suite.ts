@@ -95,8 +95,10 @@ test('they install themselves, and write', async () => {
   const login = ['--oauth2-bearer', account.access_token];
   matrix = { login, room: (await send('synapse', `${MATRIX}/createRoom`, {}, ...login)).room_id };
   await expectWrites('installed');
-  const without = await site.shell('miniflux', 'env -u PGSSLMODE miniflux -migrate');
-  expect(without.stdout).toContain('SSL is not enabled on the server');
+  const encrypted = `SELECT usename, bool_and(ssl) FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)
+    WHERE usename IN ('gitea', 'miniflux', 'synapse') GROUP BY 1 ORDER BY 1`;
+  const { stdout } = await execute(site.cluster, await findPrimary(), encrypted);
+  expect(stdout.trim().split('\n')).toEqual(['gitea|t', 'miniflux|t', 'synapse|t']);
 });
 
 test('a chart logs in with its own keys, and with its own URL', async () => {
@@ -110,7 +112,9 @@ test('SQL files run in order, and one that fails leaves nothing', async () => {
   files = { ...SEEDS, ...BROKEN };
   const objects = site.apply();
   files = { ...SEEDS, '11-more.sql': 'COMMIT; CREATE INDEX CONCURRENTLY ON words (word);' };
-  expect(await outcomeOfSeeds(site, objects)).toMatch(/^3: .*11-more.sql:2: ERROR: .*"absent"/s);
+  expect(await outcomeOfSeeds(site, objects)).toMatch(
+    /^1: .*:2: ERROR: .*"absent".*11-more.sql did not run to its end/s,
+  );
   expect(await asChart('SELECT word FROM words')).toBe(TEXT);
 });
 
