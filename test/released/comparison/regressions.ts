@@ -67,9 +67,9 @@ function newLists(before: any[], after: any[]): string[] {
     for (const container of containersOf(pod)) {
       const successor = containersOf(findPod(after, pod)).find(({ name }) => name === container.name);
       for (const field of ['env', 'envFrom', 'volumeMounts']) {
-        const entries: any[] = successor?.[field] ?? [];
-        if (!container[field] && !entries.every(isAddedAfterPatches))
-          lists.push(`list: ${field} of ${container.name} in ${pod.id}`);
+        const entries: any[] | undefined = successor?.[field];
+        const isSafe = entries === undefined || (entries.length > 0 && entries.every(isAddedAfterPatches));
+        if (!container[field] && !isSafe) lists.push(`list: ${field} of ${container.name} in ${pod.id}`);
       }
     }
   }
