@@ -8,6 +8,8 @@ import { MYSQL } from '../engines/mysql/target';
 import { POSTGRESQL } from '../engines/postgresql/target';
 import { RABBITMQ } from '../engines/rabbitmq/target';
 import { endedAfter } from '../engines/shared/drill';
+import { backUp } from '../engines/shared/steps';
+import { backedUp } from '../engines/shared/synthesized';
 import { VALKEY } from '../engines/valkey/target';
 import { Client } from '../fixture/client';
 import { Edit } from '../fixture/example';
@@ -34,6 +36,9 @@ const logIn = (client: string): string =>
 
 async function galera(database: Fixture): Promise<void> {
   const encrypts = async () => (await database.ask(0, 'cat /tmp/encryption')).includes('yes');
+  // A new server gets its copy in the way of the cluster that runs.
+  await database.cluster.type('kubectl delete pvc data-shop-2 --wait=false && kubectl delete pod shop-2');
+  await database.settled();
   expect(await encrypts()).toBe(false);
   await database.cluster.type(`kubectl delete pod ${database.pods.join(' ')}`);
   await database.settled();
@@ -67,8 +72,13 @@ test.each(ROWS.map(([title, target, edit, later]) => ({ title, target, edit, lat
       await database.start({ library: releasedLibrary('1.7.0') });
       const { client: oldClient } = database;
       const old = await database.record();
-      const objects = database.synthesize({ connect: { withTls: {} } });
+      const objects = database.synthesize({ connect: { withTls: {} }, props: backedUp() });
       expect(answerOfPlan(database, objects)).toMatch(/^rolls/);
+
+      // The rollout may stop before any server has the certificate.
+      cluster.claim('backups');
+      cluster.apply(builtIn(objects).filter(({ kind }) => kind !== 'StatefulSet'));
+      await backUp(database);
 
       // As in the rollout of a Deployment, the old pod of the application stays until the new one works.
       cluster.apply(builtIn(objects));
@@ -91,6 +101,7 @@ test.each(ROWS.map(([title, target, edit, later]) => ({ title, target, edit, lat
       expect(failed.filter((error) => FAILED_LOGIN.test(error))).toEqual([]);
       database.adopt(objects);
       await later?.(database);
+      await backUp(database);
       expect(await judge(database, await database.record())).toMatchObject({ lost: [], foreign: [] });
       expect(await database.client.ask('served')).toMatch(/^[0-9A-F]+$/);
     }),
