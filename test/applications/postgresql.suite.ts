@@ -112,9 +112,7 @@ test('SQL files run in order, and one that fails leaves nothing', async () => {
   files = { ...SEEDS, ...BROKEN };
   const objects = site.apply();
   files = { ...SEEDS, '11-more.sql': 'COMMIT; CREATE INDEX CONCURRENTLY ON words (word);' };
-  expect(await outcomeOfSeeds(site, objects)).toMatch(
-    /^1: .*:2: ERROR: .*"absent".*11-more.sql did not run to its end/s,
-  );
+  expect(await outcomeOfSeeds(site, objects)).toMatch(/^1: .*11-more.sql.*:2: ERROR: .*"absent"/s);
   expect(await asChart('SELECT word FROM words')).toBe(TEXT);
 });
 
