@@ -131,6 +131,11 @@ test('a patch that creates the list of mounts keeps the CA, also in a migration'
     expect(volumeMounts.map(({ name }: any) => name)).toEqual(['own', 'orders-authority']);
 });
 
+test('the certificate has the name of a later pooler, whose clients would not wait for a renewal', () => {
+  const { data } = manifestsOf(orders).find((each) => each.data?.['certificate-names']);
+  expect(data['certificate-names']).toContain('\norders-pooler\n');
+});
+
 test('a client of the pooler waits for the pooler, which waits for the servers', () => {
   const objects = manifestsOf((chart) => {
     const servers = orders(chart);

@@ -19,12 +19,13 @@ import { SharedLogins } from './shared-logins';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { unique } from '../../manifest/grouped';
 import { DatabaseConnections } from '../connections/database-connections';
+import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { AccountSupport, SqlRunner } from '../model/contract/account-support';
 import { SecretKey } from '../model/contract/client';
 import { Issuance } from '../model/contract/issuance';
 import { DatabaseRequest } from '../model/contract/request-and-tasks';
-import { ACCOUNTS_ROLE, accountsName, issuedCertificateName } from '../model/names';
+import { ACCOUNTS_ROLE, accountsName, issuedCertificateName, POOLER } from '../model/names';
 import { Access, LogicalDatabaseOptions, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
 import { BoundSecret, Credentials } from '../model/options/credentials';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
@@ -84,7 +85,9 @@ export class Accounts extends Construct implements Declarations {
 
   public get issuedNames(): string[] {
     const announced = asBuiltIn(this.props.engine)?.announcedNames?.(this.workload, this.request!) ?? [];
-    return unique([...this.certificateNames, ...announced]);
+    // A pooler that is added later starts before a renewal could reach it.
+    const pooler = profileOf(this.props.engine).clients.hasPooler ? [`${this.setName}-${POOLER}`] : [];
+    return unique([...this.certificateNames, ...announced, ...pooler]);
   }
 
   /** Engines read their passwords with `envValue`, so that is where keys are noted, and get their other names. */
