@@ -49,6 +49,8 @@ interface Wiring {
 const driverDefaults = ({ form: { url, variables }, settings }: Wiring): Variable[] =>
   variablesFrom((url !== undefined && !variables ? settings.besideUrl : settings.driverDefaults) ?? {});
 
+const arePlain = (wirings: readonly Wiring[]): boolean => wirings.every(({ client }) => client.authority === undefined);
+
 const OF_WORKLOAD = new WeakMap<ApiObject, readonly Connection[]>();
 
 /** One workload that uses one login. It edits the workload whenever that is rendered. */
@@ -172,7 +174,7 @@ export class Connection {
     for (const container of this.chosenContainers(pod)) {
       const wirings = forms.map((form) => this.chooseWiring(form, container));
       this.editContainer(pod, container, wirings);
-      if (this.authority && wirings.every(({ client }) => client.authority === undefined)) this.notePlain(json);
+      if (this.authority && arePlain(wirings)) this.notePlain(json);
     }
     labelPods(json);
   }
@@ -195,7 +197,7 @@ export class Connection {
       variables.filter((each) => !isShared(each)),
     );
     addDefaults(container, wirings.flatMap(driverDefaults));
-    if (caVariables.length === 0 && wirings.every(({ client }) => client.authority === undefined)) return;
+    if (caVariables.length === 0 && arePlain(wirings)) return;
     const mount = this.authority!.mountIn(pod, container, this.route.service() === POOLER);
     for (const name of caVariables) {
       if (own.includes(name)) warnOfOwn(servers, object, container, name);

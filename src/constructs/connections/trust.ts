@@ -2,6 +2,7 @@
 import { ApiObject } from 'cdk8s';
 import { Servers } from '../model/servers';
 import { curlContainer } from '../pods/supporting-pod';
+import { AppIndex } from '../render/app-index';
 import { Container, Pod, replaceByName } from '../render/workloads';
 import { script } from '../scripts/script';
 import { warn } from '../validation/refuse';
@@ -27,13 +28,9 @@ export const isTrusted = (container: Container, variable: string): boolean =>
 export function hasOwn({ chart }: ApiObject, container: Container, variable: string): boolean {
   const { env = [], envFrom = [] } = container;
   const isIn = ({ configMapRef, secretRef, prefix = '' }: (typeof envFrom)[number]): boolean =>
-    chart.node
-      .findAll()
-      .filter(ApiObject.isApiObject)
-      .filter(
-        ({ kind, name }) =>
-          (configMapRef ? kind === 'ConfigMap' : kind === 'Secret') && name === (configMapRef ?? secretRef)?.name,
-      )
+    AppIndex.of(chart)
+      .objectsNamed((configMapRef ?? secretRef)?.name ?? '')
+      .filter(({ kind, node }) => kind === (configMapRef ? 'ConfigMap' : 'Secret') && node.scopes.includes(chart))
       .map((source) => source.toJson())
       .some(({ data, stringData }) => Object.keys({ ...data, ...stringData }).some((key) => prefix + key === variable));
   return !isTrusted(container, variable) && (env.some(({ name }) => name === variable) || envFrom.some(isIn));

@@ -1,7 +1,13 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections or none, or have another CA. */
 import { switchesKafkaPasswords } from './kafka-passwords';
 import { addsServers, stepsWithoutMixing } from './own-members';
-import { databaseFacts, getsIssuedCertificate, switchesCertificates, switchesIssuer } from '../../changes/own-database';
+import {
+  databaseFacts,
+  type Edit,
+  getsIssuedCertificate,
+  switchesCertificates,
+  switchesIssuer,
+} from '../../changes/own-database';
 import { mixesRevisions } from '../../changes/set-change';
 import type { Consequence } from '../../report';
 import { breaks, detail } from '../details';
@@ -23,6 +29,12 @@ const FOR_CLIENTS: Consequence = {
   ...UNTIL_THE_PRIMARY,
   details: [detail('clients', 'once the primary has its certificate, only those with encryption can connect')],
 };
+
+export const splitsServers = (change: Edit): Consequence =>
+  breaks('certificates', [
+    detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
+    stepsWithoutMixing(change),
+  ]);
 
 /** The servers of the two revisions would have certificates of different CAs. */
 export const otherAuthority = ruleFor(['updated'], (change) => {
@@ -57,13 +69,5 @@ export const certificates = ruleFor(['updated'], (change) => {
   if (rolls === 'streaming' && facts.before.rollingCertificates === 'streaming') return FOR_CLIENTS;
   // A new standby demands the certificate for its first copy, and the rollout waits for that standby.
   if (rolls === 'true' && !addsServers(change)) return UNTIL_THE_PRIMARY;
-  return {
-    rule: 'certificates',
-    headline: 'BREAKS',
-    fails: true,
-    details: [
-      detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
-      stepsWithoutMixing(change),
-    ],
-  };
+  return splitsServers(change);
 });

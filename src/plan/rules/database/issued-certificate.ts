@@ -1,4 +1,5 @@
 /** A database that has run without a certificate begins to issue one, as it does with the update from release 1.7.0. */
+import { splitsServers } from './certificates';
 import { switchesKafkaPasswords } from './kafka-passwords';
 import { addsServers, fullStop, MERGE, stepsWithoutMixing } from './own-members';
 import { clientsOf, mountsAuthority } from './unencrypted-clients';
@@ -45,10 +46,9 @@ function stepsToClose(change: Edit): Detail {
 function afterFullStop(change: Edit): Consequence | undefined {
   const { before, after } = change;
   const isAlone = before.replicas <= 1 && after.replicas <= 1;
-  if (isAlone && !demandsTls(after)) return undefined;
-  const keep = detail('instead', 'keep it as it is: write tls: false in the StatefulDatabase');
   // Stopped servers start together, and then only etcd needs a step.
-  if (before.replicas === 0 && !demandsTls(after)) return undefined;
+  if ((isAlone || before.replicas === 0) && !demandsTls(after)) return undefined;
+  const keep = detail('instead', 'keep it as it is: write tls: false in the StatefulDatabase');
   const steps =
     before.replicas === 0 || after.replicas === 0
       ? detail('or', 'run the servers with tls: false first. `plan` then has the steps that close them')
@@ -130,8 +130,5 @@ export const issuedCertificate = ruleFor(['updated'], (change) => {
   const { issuance = [] } = databaseOf(change.after) ?? {};
   if (issuance.includes('full-stop')) return afterFullStop(change);
   if (issuance.includes('optional')) return change.before.replicas === 0 ? undefined : byRollout(change);
-  return breaks('certificates', [
-    detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
-    stepsWithoutMixing(change),
-  ]);
+  return splitsServers(change);
 });
