@@ -31,7 +31,7 @@ test('servers are added and removed with the steps in the documentation, without
   }));
 
 test('users for applications can be created with the steps in the documentation, and can access only their own keys', () =>
-  withDatabase(ETCD, {}, async (database) => {
+  withDatabase(ETCD, { props: { tls: false } }, async (database) => {
     await ask(
       database,
       `etcdctl role add shop
@@ -49,6 +49,23 @@ test('users for applications can be created with the steps in the documentation,
     expect(await answer('get shop/orders')).toContain('user name is empty');
     expect(await answer('--user=shop:4321 get shop/orders')).toContain('authentication failed');
     await database.restart();
+  }));
+
+test('with users, a certificate alone gives no access, and the HTTP gateway refuses that of clients', () =>
+  withDatabase(ETCD, {}, async (database) => {
+    await database.client.ask('elements');
+    await ask(
+      database,
+      `etcdctl user add root:4321
+    etcdctl user grant-role root root
+    ${snippet('reference/engines/etcd', 'etcdctl auth')}`,
+    );
+    expect(await database.client.run('elements')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('CommonName of client'),
+    });
+    expect(await ask(database, 'etcdctl get key 2>&1 || true')).toContain('permission denied');
+    expect(await ask(database, 'etcdctl --user=root:4321 put key 1')).toBe('OK');
   }));
 
 test('a cluster that has reached its quota takes writes again after the steps in the documentation', () =>

@@ -22,7 +22,7 @@ const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image =>
     build: `${TEMURIN}
     install -d -o zookeeper /conf /data /datalog /logs
     cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh
-    printf '%s\\n' '#!/bin/sh' 'exec java -cp "/opt/zookeeper/*" org.apache.zookeeper.ZooKeeperMain "$@"' > /usr/local/bin/zkCli.sh
+    printf '%s\\n' '#!/bin/sh' 'exec java -cp "/opt/zookeeper/*" $CLIENT_JVMFLAGS org.apache.zookeeper.ZooKeeperMain "$@"' > /usr/local/bin/zkCli.sh
     chmod 755 /usr/local/bin/zkCli.sh`,
   });
 

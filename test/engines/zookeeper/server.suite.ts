@@ -10,7 +10,7 @@ import { commandsOfRefusal } from '../../refusals/advice';
 import { withRenewal } from '../shared/authority';
 import { runTask } from '../shared/drill';
 import { renew } from '../shared/renewal';
-import { applyCopy, replaceVolumes, shellQuote, withDatabase } from '../shared/steps';
+import { applyCopy, askClient, replaceVolumes, shellQuote, withDatabase } from '../shared/steps';
 import { storeBackup, toStore } from '../shared/stored-backup';
 import { pattern, RESTORED_ALREADY } from '../../messages';
 
@@ -33,6 +33,11 @@ describe('a running ensemble', () => {
       ),
     );
     expect(runs.map(({ status, stdout }) => ({ status, stdout }))).toEqual(PODS.map(() => ({ status: 0, stdout: '' })));
+  });
+
+  test('zkCli.sh logs in with what connect gives to a workload', async () => {
+    const list = 'zkCli.sh -waitforconnection -server "$ZOOKEEPER_SERVERS" ls /zookeeper 2>&1';
+    expect(await askClient(database, 'zookeeper:3.9', list)).toMatch(/^\[config, quota\]$/m);
   });
 
   test('an application can protect its nodes with the steps in the documentation', async () => {
