@@ -6,9 +6,10 @@ export * from './constructs/database/stateful-database';
 // Its properties and options
 export * from './constructs/model/options/accounts-options';
 export * from './constructs/model/options/add-on-options';
-export * from './constructs/model/options/backups';
-export { Bucket } from './constructs/model/options/bucket';
-export type { AzureBucketOptions, BucketOptions, S3BucketOptions } from './constructs/model/options/bucket';
+export type { PrometheusOptions } from './constructs/alerts/prometheus-rule';
+export * from './constructs/bucket/backups';
+export { Bucket } from './constructs/bucket/bucket';
+export type { AzureBucketOptions, BucketOptions, S3BucketOptions } from './constructs/bucket/bucket';
 export * from './constructs/model/options/claim';
 export * from './constructs/model/options/connect-options';
 export * from './constructs/model/options/migration-options';
@@ -16,7 +17,7 @@ export * from './constructs/model/options/pooler-options';
 export { Credentials } from './constructs/model/options/credentials';
 export type { ExternalSecretOptions } from './constructs/model/options/credentials';
 export { Defaults } from './constructs/model/options/defaults';
-export { InitialData } from './constructs/model/options/initial-data';
+export { InitialData } from './constructs/bucket/initial-data';
 export type {
   BackupChoiceOptions,
   FromArchiveOptions,
@@ -25,7 +26,7 @@ export type {
   FromServerOptions,
   ImportOptions,
   InitialDataOptions,
-} from './constructs/model/options/initial-data';
+} from './constructs/bucket/initial-data';
 export * from './constructs/model/options/zones';
 export * from './constructs/model/stateful-database-props';
 
@@ -69,8 +70,10 @@ export * from './constructs/workload/options/readiness-model';
 export * from './constructs/workload/options/stateful-workload-props';
 export * from './constructs/workload/options/topology-spread';
 export * from './constructs/workload/options/update-strategy';
-export { Peer } from './constructs/workload/peer';
+export { Peer } from './constructs/pod-parts/peer';
+export * from './constructs/workload/options/workload-connect-options';
 export * from './constructs/workload/stateful-workload';
+export * from './constructs/workload/volume-backups';
 
 // Proofs in tests and at synthesis
 export * from './constructs/proof/assertions';

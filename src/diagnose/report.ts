@@ -72,7 +72,7 @@ export interface SetDiagnosis {
   readonly evidence: readonly Evidence[];
   /** The repair, in this order. Empty if the set needs none, or if no known step helps. */
   readonly steps: readonly RepairStep[];
-  /** Absent if the StatefulSet states no guarantee, and asks for no guard. */
+  /** Absent if the workload states no guarantee, and asks for no guard. */
   readonly promises?: readonly PromiseCheck[];
   /** The states that were explored for the diagnosis and the repair. */
   readonly proof: {
@@ -88,7 +88,7 @@ export interface SetDiagnosis {
 }
 
 /** A Deployment, DaemonSet, Job or single pod, a CronJob or PVC in trouble, or the subject of a pasted message. Its future is not explored. */
-export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof' | 'promises'> {
+export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof'> {
   readonly kind: string;
   /** The name of the `StatefulDatabase` that wrote it, if the input has that set. */
   readonly partOf?: string;

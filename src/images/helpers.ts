@@ -33,6 +33,7 @@ export const HELPERS = {
   curl: helper('curl', '8.23.0', 'docker.io/curlimages/curl:RELEASE', 'https://curl.se/docs/security.html'),
   haproxy: helper('HAProxy', '3.2', 'docker.io/library/haproxy:RELEASE', 'https://www.haproxy.org/bugs/bugs-3.2.html'),
   rclone: helper('rclone', '1.76.1', 'docker.io/rclone/rclone:RELEASE', 'https://rclone.org/changelog/'),
+  restic: helper('restic', '0.20.0', 'docker.io/restic/restic:RELEASE', releasesOf('restic/restic')),
   shell: helper('BusyBox', '1.37.0', 'docker.io/library/busybox:RELEASE-musl', 'https://busybox.net/news.html'),
   natsBox: {
     image: 'docker.io/natsio/nats-box:0.19.2',

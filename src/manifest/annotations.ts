@@ -21,6 +21,12 @@ export const FAILOVER_ANNOTATION = 'cdk8s-stateful/failover';
  */
 export const DISPOSABLE_ANNOTATION = 'cdk8s-stateful/disposable';
 
+/**
+ * `true`: something that the manifests do not show backs up the volumes. It stands on a workload, a PVC or a Namespace.
+ * On a workload, it and `disposable` can instead name volumes, with commas between them.
+ */
+export const BACKED_UP_ANNOTATION = 'cdk8s-stateful/backed-up-elsewhere';
+
 /** Findings that the author accepts: `<rule>: <reason>`, one per line. */
 export const ACCEPT_ANNOTATION = 'cdk8s-stateful/accept';
 

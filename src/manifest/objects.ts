@@ -129,3 +129,7 @@ export const allObjects = (manifests: WrittenManifests): WrittenObject[] => Obje
 
 /** Such as `Deployment web`. */
 export const kindAndName = ({ kind, name }: Pick<WrittenObject, 'kind' | 'name'>): string => `${kind} ${name}`;
+
+/** False if the text of an object lacks the pattern. Most objects are never parsed. */
+export const mayMention = ({ source }: WrittenObject, pattern: RegExp): boolean =>
+  source === undefined || pattern.test(new TextDecoder().decode(source.bytes));

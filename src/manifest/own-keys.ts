@@ -35,7 +35,7 @@ export const meansGuarantees = (key: string): boolean => /g(?:ua|au|u|a)r+[ae]?n
 
 /** Beside the constants: keys that only the constructs and the scripts of their pods read. */
 const OF_CONSTRUCTS =
-  'accounts before-upgrade client cluster kept metrics-of passwords-of role running upgrade-heartbeat upgrader wal-position zone';
+  'accounts backups-of before-upgrade client cluster kept metrics-of passwords-of role running upgrade-heartbeat upgrader wal-position zone';
 
 const KNOWN = new Set<unknown>([
   ...Object.values(annotations),

@@ -155,6 +155,7 @@ export const PLAN_RULES = [
   'migration',
   'losses',
   'protection',
+  'volume-backups',
   'guards',
   'protected',
   'stated',

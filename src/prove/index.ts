@@ -34,6 +34,7 @@ import {
   type Shard,
   type ShardReport,
   type Stopped,
+  type UncoveredClaim,
 } from './report';
 import { STATIC_RULES } from './rules';
 import { MistakesError, RequestError, faultsIn, knownNames } from '../base/request';
@@ -48,6 +49,8 @@ import { type Progress, explorationsBy, statisticsOf } from './verdict/explorati
 import { kindsOf } from './verdict/kinds';
 import { operatedIn, operatedNotes } from './verdict/operated';
 import { proveSet, refusedSet } from './verdict/set-report';
+import { checkDeployedVolumes } from './verdict/deployed-volumes';
+import { uncoveredClaims } from './verdict/uncovered-claims';
 import { unreadKeys } from './verdict/unread-keys';
 import type { Caveat } from './caveats';
 import { isInShard } from './verdict/shards';
@@ -170,6 +173,8 @@ interface Admission {
   readonly deployed: readonly DeployedFinding[];
   /** The titles of the objects whose pods an operator creates. */
   readonly operated: readonly string[];
+  readonly uncovered: readonly UncoveredClaim[];
+  readonly recoveryPoints: readonly ReturnType<typeof checkDeployedVolumes>[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -197,6 +202,8 @@ function admitUnits({ manifests, units }: ProveInput, where: Where): Admission {
     refused: admissions.flatMap(({ refused }) => refused),
     deployed: admissions.flatMap(({ deployed }) => deployed),
     operated: admissions.flatMap(({ operated }) => operated),
+    uncovered: admissions.flatMap(({ uncovered }) => uncovered),
+    recoveryPoints: admissions.flatMap(({ recoveryPoints }) => recoveryPoints),
     diagnostics: admissions.flatMap(({ diagnostics }) => diagnostics),
   };
 }
@@ -215,6 +222,8 @@ function admitUnit(
     refused: refusals.filter(isSet).map((refusal) => ({ refusal, unit })),
     deployed: aside === undefined ? checkDeployedDatabases(manifests, kubernetes, cluster) : [],
     operated: aside === undefined ? operatedIn(manifests) : [],
+    uncovered: aside === undefined ? uncoveredClaims(manifests, subjects, { kubernetes, cluster }) : [],
+    recoveryPoints: aside === undefined ? [checkDeployedVolumes(manifests, kubernetes, cluster)] : [],
     diagnostics:
       aside !== undefined
         ? []
@@ -295,7 +304,7 @@ const claimsOf = ({ manifest, replicas }: Subject): number =>
 function reportOn(
   input: ProveInput,
   { kubernetes, notes: aboutCluster, diagnostics: contradictions }: Where,
-  { accepted, refused: allRefused, deployed, operated, diagnostics: refusals }: Admission,
+  { accepted, refused: allRefused, deployed, operated, uncovered, recoveryPoints, diagnostics: refusals }: Admission,
   { places, shapes, reports, refused, questions, needed }: ProvedShard,
   { accept, guarantees, shard, failOn = 'avoidable' }: RunOptions,
 ): Report {
@@ -309,16 +318,21 @@ function reportOn(
     [...needed, ...ofDeployments.needed],
     refused.map(({ refusal }) => refusal.object),
   );
+  // Overlays have the same PVCs and Deployments.
+  const claims =
+    guarantees === undefined ? [...new Map(uncovered.map((each) => [JSON.stringify(each), each])).values()] : [];
+  const kept = unique(recoveryPoints.flatMap((each) => each.kept));
   const diagnostics = [
     ...contradictions,
     ...input.diagnostics,
     ...refusals,
     ...ofDeployments.findings,
+    ...recoveryPoints.flatMap(({ findings }) => findings),
     // `merge` knows which acceptances no shard needed.
     ...(shard === undefined ? unused : []),
   ];
   const exitCode = exitCodeOf(diagnostics, sets, failOn);
-  const lacksSet = total === 0 && input.mayBeEmpty !== true && exitCode === EXIT.passed;
+  const lacksSet = total + kept.length === 0 && input.mayBeEmpty !== true && exitCode === EXIT.passed;
   return {
     formatVersion: total > MOST_SETS || accepted.some(({ subject }) => claimsOf(subject) > MOST_CLAIMS) ? '1.1' : '1.0',
     tool: { name: 'cdk8s-stateful', version: TOOL_VERSION },
@@ -335,6 +349,8 @@ function reportOn(
           shard: { ...shard, failOn, sets: total, places, ...(unused.length === 0 ? {} : { unused }), shapes },
         }),
     sets,
+    ...(claims.length > 0 && { uncoveredClaims: claims }),
+    ...(kept.length > 0 && { recoveryPoints: kept }),
     diagnostics,
     // A shard may have no sets, if there are fewer kinds than shards. The others report on the input.
     exitCode: sets.length === 0 && total > 0 ? EXIT.passed : lacksSet ? EXIT.inconclusive : exitCode,

@@ -311,6 +311,19 @@ export interface ShardReport extends Shard {
 export const MOST_SETS = 100;
 export const MOST_CLAIMS = 100;
 
+/** A PVC that no known backup covers, and that nobody has declared disposable or backed up elsewhere. */
+export interface UncoveredClaim {
+  /** Its name, or those of a volumeClaimTemplate: `data-db-0 to 2`. */
+  readonly claim: string;
+  readonly namespace: string;
+  /** Of each PVC. Absent if the PVC is not among the files. */
+  readonly size?: string;
+  /** Such as `Deployment web`. Absent if no workload mounts the PVC. */
+  readonly workload?: string;
+  /** Present if the backups have some of its directories. */
+  readonly isPartlyCovered?: true;
+}
+
 /** The result of a run of `prove`. Every output is rendered from this record alone. */
 export interface Report {
   /** `1.0`, or `1.1` for a large run, whose JSON has shared parts once (report/shared-cells.ts). */
@@ -335,6 +348,10 @@ export interface Report {
   /** Present where other machines prove the other sets: see `merge`. */
   readonly shard?: ShardReport;
   readonly sets: readonly SetReport[];
+  /** Absent without any, if only some guarantees were asked for, and before 2.0.0. */
+  readonly uncoveredClaims?: readonly UncoveredClaim[];
+  /** The recovery points of Deployments that hold, each with its assumptions. Absent without any. */
+  readonly recoveryPoints?: readonly Sentence[];
   /** Unreadable input, and findings outside of any StatefulSet. */
   readonly diagnostics: readonly Diagnostic[];
   /** 0 proved, 1 refuted, 2 unreadable input, 3 inconclusive. Computed once, before rendering. */

@@ -8,6 +8,7 @@ import { PEER_REFUSALS } from './peers';
 import { RECORD_REFUSALS } from './record';
 import type { Refusal } from './refusal';
 import { SERVER_REFUSALS } from './servers';
+import { VOLUME_BACKUP_REFUSALS } from './volume-backups';
 
 export const REFUSALS: readonly Refusal[] = [
   ...RECORD_REFUSALS,
@@ -19,6 +20,7 @@ export const REFUSALS: readonly Refusal[] = [
   ...IMPORT_REFUSALS,
   ...CONTINUOUS_REFUSALS,
   ...GROWTH_REFUSALS,
+  ...VOLUME_BACKUP_REFUSALS,
 ];
 
 export function findRefusal(id: string): Refusal | undefined {

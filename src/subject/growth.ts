@@ -1,14 +1,7 @@
 /** The volumes of a StatefulSet that grow by themselves, as its sidecar and the ConfigMap of its limits show them. */
 import { typed } from '../manifest/api/typed';
 import type { Container, PodSpec } from '../manifest/api/types';
-import {
-  GROWING_FOLDER,
-  GROWTH_CONTAINER,
-  GROWTH_LIMITS_VOLUME,
-  GROWTH_TOKEN_VOLUME,
-  leastKeyOf,
-  mostKeyOf,
-} from '../manifest/growth';
+import { GROWING_FOLDER, GROWTH_CONTAINER, GROWTH_LIMITS_VOLUME, leastKeyOf, mostKeyOf } from '../manifest/growth';
 import type { JsonObject } from '../manifest/json';
 import { nearby, ofKind } from '../manifest/nearby';
 import type { Manifests, WrittenObject } from '../manifest/objects';
@@ -29,21 +22,6 @@ export interface GrowthLimits extends GrowingVolume {
 
 export const isGrowthSidecar = ({ name, volumeMounts = [] }: Container): boolean =>
   name === GROWTH_CONTAINER && volumeMounts.some((mount) => mount.name === GROWTH_LIMITS_VOLUME);
-
-/**
- * The pod as its servers see it. The sidecar only measures their volumes: its mounts, probe, requests and script do
- * nothing for them.
- */
-export function withoutGrowth(pod: PodSpec): PodSpec {
-  const sidecar = pod.initContainers?.find(isGrowthSidecar);
-  if (sidecar === undefined) return pod;
-  const own = [GROWTH_LIMITS_VOLUME, GROWTH_TOKEN_VOLUME];
-  return {
-    ...pod,
-    initContainers: pod.initContainers!.filter((container) => container !== sidecar),
-    volumes: pod.volumes?.filter(({ name }) => !own.includes(name)),
-  };
-}
 
 export function growingVolumes(set: JsonObject): GrowingVolume[] {
   const { initContainers = [], volumes = [] } = podSpec(set);

@@ -2,7 +2,7 @@
 import { snippet, textOf } from './manual';
 import { synthesized } from './program';
 import { read, repositoryFiles } from '../../projenrc/files';
-import { SECTIONS } from '../../src/constructs/monitoring/runbook';
+import { SECTIONS } from '../../src/constructs/alerts/runbook';
 
 const EXAMPLE = snippet('how-to/run-a-database', 'const bucket');
 const rulesWith = (url: string): any[] =>

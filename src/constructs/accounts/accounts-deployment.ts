@@ -28,7 +28,7 @@ import { unawaited } from '../toolkit/tls/issuance';
 import { refuse } from '../validation/refuse';
 import { checksumOfFiles } from '../scripts/checksum';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
-import { SMALL, UNPRIVILEGED, values } from '../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../pod-parts/container-parts';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { requireFreeNames } from '../workload/taken-names';
 

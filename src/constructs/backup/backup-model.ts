@@ -3,8 +3,8 @@ import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { DatabaseEngine } from '../model/contract/database-engine';
 import { TaskPlan } from '../model/contract/task-plan';
-import { BackupsOptions, Backups } from '../model/options/backups';
-import { InitialDataSpec } from '../model/options/initial-data';
+import { BackupsOptions, Backups } from '../bucket/backups';
+import { InitialDataSpec } from '../bucket/initial-data';
 import { Servers } from '../model/servers';
 
 /** The backups and the initial data of a database. */

@@ -1,5 +1,5 @@
 /** The CronJobs that write and test backups. */
-import { Cron, Duration } from 'cdk8s';
+import { Cron } from 'cdk8s';
 import { Construct } from 'constructs';
 import { isBuiltIn, asBuiltIn } from '../toolkit/base/built-in-engine';
 import { BackupPolicy } from './backup-model';
@@ -9,7 +9,8 @@ import { BACKUPS, mountDumps } from './mounts';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
-import { Backups } from '../model/options/backups';
+import { Backups } from '../bucket/backups';
+import { BACKUP_TIMEOUT } from '../bucket/defaults';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { script } from '../scripts/script';
@@ -17,9 +18,6 @@ import { ownerVariable } from '../toolkit/dumps/backup-task';
 import { refuse } from '../validation/refuse';
 
 const SCRATCH = '/scratch';
-
-/** A daily backup that hangs ends before the next one. */
-const TIMEOUT = Duration.hours(23);
 
 /** Only its upload deletes a dump on its way to a bucket: a scratch claim may have the only copy of an earlier one. */
 const KEEP_ALL = 1_000_000;
@@ -29,7 +27,7 @@ export function policyOf(where: Construct, { backups, engine }: StatefulDatabase
   if (backups === undefined) return undefined;
   checkBackups(where, backups, engine);
   const options = backups._options;
-  const dumps = { method: 'dumps', options, timeout: options.timeout ?? TIMEOUT } as const;
+  const dumps = { method: 'dumps', options, timeout: options.timeout ?? BACKUP_TIMEOUT } as const;
   if (backups._inClaim) return { ...dumps, claim: backups._inClaim.claim, keep: options.keep };
   if (profileOf(engine).backups.method === 'continuous') return { ...dumps, method: 'continuous' };
   return { ...dumps, claim: options.scratchClaim, keep: KEEP_ALL, bucket: backups };

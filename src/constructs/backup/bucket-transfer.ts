@@ -4,18 +4,16 @@ import { entryMount } from './mounts';
 import { HELPERS } from '../../images/helpers';
 import * as kplus from '../kplus';
 import { Transfer } from '../model/contract/task-plan';
-import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../model/options/bucket';
+import { Bucket, BucketSpec, DEFAULT_REGION, portOf } from '../bucket/bucket';
+import { identityLabels } from '../bucket/defaults';
 import { Servers } from '../model/servers';
 import { keepReferences } from '../toolkit/server/user-variables';
-import { values } from '../workload/container-parts';
+import { values } from '../pod-parts/container-parts';
 
 export interface BucketAccess {
   readonly bucket: Bucket;
   readonly encryptionSecretName?: string;
 }
-
-/** The webhook of AKS gives an identity only to pods with this label. */
-const AZURE_IDENTITY = { 'azure.workload.identity/use': 'true' };
 
 /** @param text a script that includes toolkit/dumps/bucket-key.sh */
 export function bucketTransfer({ scope }: Servers, role: string, access: BucketAccess, text: string): Transfer {
@@ -46,7 +44,7 @@ export function bucketTransfer({ scope }: Servers, role: string, access: BucketA
     serviceAccount: serviceAccountOf(scope, role, serviceAccountName),
     port: portOf(spec),
     hasIdentity: secretName === undefined,
-    podLabels: spec.store === 'azure' && secretName === undefined ? AZURE_IDENTITY : undefined,
+    podLabels: identityLabels(spec),
   };
 }
 

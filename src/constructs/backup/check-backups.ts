@@ -1,51 +1,33 @@
-import { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
-import { isBuiltIn } from '../toolkit/base/built-in-engine';
-import { checkBucket } from './check-bucket';
-import { dnsSubdomain } from '../../admission/names';
+import { Backups } from '../bucket/backups';
+import { checkBackupOptions, volumeOptionOf } from '../bucket/check-options';
 import { profileOf } from '../engines/profile-of';
 import * as kplus from '../kplus';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { Backups, VerifyOptions } from '../model/options/backups';
-import { Bucket } from '../model/options/bucket';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
 import { refuse } from '../validation/refuse';
-import { requireName, requireSeconds, requireWhole } from '../validation/require';
+import { requireWhole } from '../validation/require';
 
 /** @throws if the property `backups` cannot work */
 export function checkBackups(where: Construct, backups: Backups, engine: DatabaseEngine): void {
-  if (backups._options === undefined) {
-    refuse(where, 'backups is no Backups', 'nothing would be backed up', 'Write backups: Backups.toBucket(bucket)');
-  }
-  checkVerifyKey(where, backups._options.verify, backups._bucket);
-  const { keep, timeout } = backups._options;
-  requireSeconds(where, 'the timeout of backups', timeout);
-  requireWhole(where, 'the timeout of backups', timeout?.toSeconds(), 1);
+  checkBackupOptions(where, backups);
+  refuseVolumeOptions(where, backups, engine);
   if (backups._inClaim === undefined) return checkBucketBackups(where, backups, engine);
   requireClaim(where, 'backups', backups._inClaim.claim);
-  requireWhole(where, 'the keep of backups', keep, 1);
+  requireWhole(where, 'the keep of backups', backups._options.keep, 1);
 }
 
-function checkVerifyKey(where: Construct, verify: VerifyOptions | undefined, bucket?: Bucket): void {
-  requireName(where, 'the secretName of verify', verify?.secretName, dnsSubdomain);
-  if (verify?.secretName === undefined || bucket?._spec?.secretName !== undefined) return;
-  refuse(
-    where,
-    'verify has a secretName, and the backups go to no Bucket with a secretName',
-    'there is no key that it could replace',
-    'Leave the secretName of verify out',
-  );
+function refuseVolumeOptions(where: Construct, backups: Backups, engine: DatabaseEngine): void {
+  const option = volumeOptionOf(backups);
+  if (option === undefined) return;
+  const why = `the engine ${engine.applicationName} is not backed up by a copy of its volumes`;
+  refuse(where, `backups has ${option}`, why, `Leave ${option} out`);
 }
 
-function checkBucketBackups(where: Construct, { _bucket, _options }: Backups, engine: DatabaseEngine): void {
-  const { encryptionSecretName, retention, scratchClaim } = _options;
-  checkBucket(where, 'backups', _bucket);
-  requireName(where, 'the encryptionSecretName of backups', encryptionSecretName, dnsSubdomain);
+function checkBucketBackups(where: Construct, { _options }: Backups, engine: DatabaseEngine): void {
+  const { retention, scratchClaim } = _options;
   checkScratchClaim(where, 'backups', scratchClaim, engine, profileOf(engine).backups.method === 'continuous');
-  if (retention !== undefined) checkRetention(where, retention, engine);
-}
-
-function checkRetention(where: Construct, retention: Duration, engine: DatabaseEngine): void {
-  if (!isBuiltIn(engine)) {
+  if (retention !== undefined && !isBuiltIn(engine)) {
     refuse(
       where,
       `backups has a retention, and the engine ${engine.applicationName} is not one of this library`,
@@ -53,14 +35,6 @@ function checkRetention(where: Construct, retention: Duration, engine: DatabaseE
       'Leave retention out, and give the bucket a lifecycle rule',
     );
   }
-  const days = retention.toDays({ integral: false });
-  if (Number.isInteger(days) && days >= 1) return;
-  refuse(
-    where,
-    `the retention of backups is ${retention.toHumanString()}`,
-    'backups expire by whole days',
-    'Write at least Duration.days(1)',
-  );
 }
 
 /** @throws if a program without types gives something else, such as a name */

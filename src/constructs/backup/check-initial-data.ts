@@ -1,25 +1,19 @@
 import { Construct } from 'constructs';
 import { isContinuousSource, isImport, RestoreSpec } from './backup-model';
 import { checkScratchClaim, requireClaim } from './check-backups';
-import { checkBucket, checkPath } from './check-bucket';
-import { dnsLabel, dnsSubdomain } from '../../admission/names';
+import { checkBucket, checkPath } from '../bucket/check-bucket';
+import { checkChoice, requireInitialData, requireWord } from '../bucket/check-options';
+import { dnsSubdomain } from '../../admission/names';
 import { profileOf } from '../engines/profile-of';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { FromServerOptions, ImportOptions, InitialData } from '../model/options/initial-data';
-import { fillPlaceholders, hasPlaceholder } from '../validation/placeholders';
+import { FromServerOptions, ImportOptions, InitialData } from '../bucket/initial-data';
+import { fillPlaceholders } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 
 /** @throws if the property `initialData` cannot work */
 export function checkInitialData(where: Construct, initialData: InitialData, engine: DatabaseEngine): void {
-  if (initialData._spec?.source === undefined) {
-    refuse(
-      where,
-      'initialData is no InitialData',
-      'the database would start empty',
-      'Write one such as InitialData.fromBackups(bucket)',
-    );
-  }
+  requireInitialData(where, initialData);
   const spec = initialData._spec;
   if (isImport(spec)) checkImport(where, spec, engine);
   if (spec.source === 'server') return checkServer(where, spec);
@@ -34,7 +28,7 @@ export function checkInitialData(where: Construct, initialData: InitialData, eng
   if (spec.source === 'dump') return checkPath(where, 'the file in initialData', spec.file ?? '');
   const isContinuous = isContinuousSource(spec, engine);
   if (!isInClaim) checkScratchClaim(where, 'initialData', spec.scratchClaim, engine, isContinuous);
-  checkValues(where, spec);
+  checkChoice(where, spec);
   checkCombination(where, spec, isContinuous);
 }
 
@@ -61,20 +55,6 @@ function checkServer(where: Construct, options: FromServerOptions): void {
   refuse(where, `the egressPort of initialData is ${egressPort}`, 'that is no port', 'Write the port of the URL');
 }
 
-function checkValues(where: Construct, { file, history, name, namespace, time }: RestoreSpec): void {
-  requireName(where, 'the name in initialData', name, dnsLabel);
-  requireName(where, 'the namespace in initialData', namespace, dnsLabel);
-  requireWord(where, 'history', history, 'Write one that the log of the restore lists, or leave it out');
-  requireWord(where, 'file', file, "Write one without a directory, such as 'orders-20260102T030000Z.sql.gz'");
-  if (time === undefined || hasPlaceholder(time) || isUtcTime(time)) return;
-  refuse(
-    where,
-    `the time in initialData is '${time}'`,
-    'the restore needs a time in UTC',
-    "Write one such as '2026-01-02T03:04:05Z', or leave it out for the latest",
-  );
-}
-
 function checkCombination(where: Construct, spec: RestoreSpec, isContinuous: boolean): void {
   const besideFile = (['name', 'namespace', 'time'] as const).find((option) => spec[option] !== undefined);
   if (spec.file !== undefined && besideFile !== undefined) {
@@ -89,15 +69,4 @@ function checkCombination(where: Construct, spec: RestoreSpec, isContinuous: boo
     const why = 'only continuous backups are chosen by it, and this database restores a dump';
     refuse(where, 'initialData has a history', why, 'Write namespace, time or file instead');
   }
-}
-
-function requireWord(where: Construct, option: string, value: string | undefined, instead: string): void {
-  if (value === undefined || /^\w[\w.-]*$/.test(fillPlaceholders(value))) return;
-  refuse(where, `the ${option} in initialData is '${value}'`, `no ${option} can have that name`, instead);
-}
-
-/** `Date.parse` alone takes the 30th of February. */
-function isUtcTime(time: string): boolean {
-  if (!/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/.test(time) || Number.isNaN(Date.parse(time))) return false;
-  return new Date(time).toISOString().startsWith(time.slice(0, 19));
 }

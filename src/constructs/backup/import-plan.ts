@@ -6,7 +6,7 @@ import { TaskPlan } from '../model/contract/task-plan';
 import { OwnedDatabase, Servers } from '../model/servers';
 import { mebibytes } from '../toolkit/sizing/sizes';
 import { explain, refuse, warn } from '../validation/refuse';
-import { literal } from '../workload/container-parts';
+import { literal } from '../pod-parts/container-parts';
 
 /** The import connects to the servers as a restore does. */
 export function planImport(servers: Servers, spec: ImportSpec): TaskPlan {

@@ -9,14 +9,14 @@ import { BACKUPS, mountDumps } from './mounts';
 import { INITIAL_DATA_VARIABLE } from '../../manifest/annotations';
 import * as kplus from '../kplus';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
-import { InitialDataSpec } from '../model/options/initial-data';
+import { InitialDataSpec } from '../bucket/initial-data';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { script } from '../scripts/script';
 import { ownerVariable } from '../toolkit/dumps/backup-task';
 import { keepReferences } from '../toolkit/server/user-variables';
 import { refuse } from '../validation/refuse';
-import { values } from '../workload/container-parts';
+import { values } from '../pod-parts/container-parts';
 
 const STEPS = '/steps';
 const ARCHIVE = '/archive';

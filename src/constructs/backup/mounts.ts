@@ -23,7 +23,7 @@ interface EntrySource {
 }
 
 /**
- * Mounts a Secret or a ConfigMap of the user for toolkit/dumps/entries.sh. Undefined if the source names neither.
+ * Mounts a Secret or a ConfigMap of the user for bucket/entries.sh. Undefined if the source names neither.
  *
  * For a restore it is optional: that Job runs again whenever it changes, also when its source is long gone.
  */

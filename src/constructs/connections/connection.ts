@@ -16,7 +16,6 @@ import { editRendered, Phase } from '../render/phases';
 import { Container, containersOf, differ, Pod, requirePod, Variable } from '../render/workloads';
 import {
   addDefaults,
-  addVariables,
   namedVariables,
   NODE_CA_VARIABLE,
   requireVariableNames,
@@ -24,9 +23,10 @@ import {
   urlVariables,
   variablesFrom,
 } from '../toolkit/logins/variables';
+import { addVariables, chosenContainers, domainOf } from '../pod-parts/client-containers';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
-import { labelPods } from '../workload/peer';
+import { labelPods } from '../pod-parts/peer';
 
 /** The choices that are only known when the workload is rendered. */
 export interface Route {
@@ -112,9 +112,7 @@ export class Connection {
 
   private client({ driver }: Form, usesTls: boolean): Client {
     const { workload } = this.servers;
-    // Without a namespace of its own, the workload may be applied to any. The long name resolves in all.
-    const { namespace } = workload.metadata;
-    const domain = namespace === undefined || namespace === this.object.metadata.namespace ? '' : `.${namespace}.svc`;
+    const domain = domainOf(workload.metadata.namespace, this.object);
     return {
       database: this.login.database,
       user: this.login.user,
@@ -171,7 +169,8 @@ export class Connection {
     const forms = this.route.forms();
     if (forms.length === 0) return;
     const pod = requirePod(this.object, json);
-    for (const container of this.chosenContainers(pod)) {
+    const candidates = containersOf(pod).filter(({ name }) => name !== CA_BUNDLE);
+    for (const container of chosenContainers(this.object, candidates, this.options.containers)) {
       const wirings = forms.map((form) => this.chooseWiring(form, container));
       this.editContainer(pod, container, wirings);
       if (this.authority && arePlain(wirings)) this.notePlain(json);
@@ -227,23 +226,6 @@ export class Connection {
 
   private secretKey(key: string): SecretKey {
     return { secretName: this.copy ?? this.login.secretName, key };
-  }
-
-  private chosenContainers(pod: Pod): Container[] {
-    const all = containersOf(pod).filter(({ name }) => name !== CA_BUNDLE);
-    const names = [...new Set(this.options.containers)];
-    return names.length === 0
-      ? all
-      : names.map(
-          (name) =>
-            all.find((container) => container.name === name) ??
-            refuse(
-              this.object,
-              `it has no container '${name}'`,
-              'the application would not get its connection settings',
-              `In containers, write any of ${all.map((container) => `'${container.name}'`).join(', ')}`,
-            ),
-        );
   }
 
   private requireService(port: number): void {

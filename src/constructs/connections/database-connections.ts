@@ -22,7 +22,7 @@ import { AppIndex, RenderedWorkload } from '../render/app-index';
 import { editRendered } from '../render/phases';
 import { differ, podOf, secretNamesOf, workloadObject } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
-import { ingressRule, labelAtSynthesis, podsRule } from '../workload/peer';
+import { ingressRule, labelAtSynthesis, podsRule } from '../pod-parts/peer';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
 export class DatabaseConnections {

@@ -8,7 +8,8 @@ import {
   Driver,
   UrlOptions,
 } from '../model/options/connect-options';
-import { encodeSeparators, VARIABLE_NAME } from '../toolkit/logins/variables';
+import { encodeSeparators } from '../toolkit/logins/variables';
+import { VARIABLE_NAME } from '../pod-parts/client-containers';
 import { refuse, warn } from '../validation/refuse';
 
 /** An empty form stands for the variables of the engine. */

@@ -18,7 +18,7 @@ import { checkCertificates } from '../toolkit/tls/checked-certificates';
 import { demandsTls } from '../toolkit/tls/issuance';
 import { requireWhole } from '../validation/require';
 import { checksumOfFiles } from '../scripts/checksum';
-import { RESTRICTED, SMALL } from '../workload/container-parts';
+import { RESTRICTED, SMALL } from '../pod-parts/container-parts';
 import { renderContainer } from '../workload/render-container';
 import { requireFreeNames } from '../workload/taken-names';
 

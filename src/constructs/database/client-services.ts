@@ -6,7 +6,7 @@ import { Servers } from '../model/servers';
 import { refuse, warn } from '../validation/refuse';
 import { requireName } from '../validation/require';
 import { ClientService, ClientServiceOptions, NamedServiceOptions } from '../workload/options/client-service';
-import { addressBlockOf } from '../workload/peer';
+import { addressBlockOf } from '../pod-parts/peer';
 import { clientService } from '../workload/services';
 
 /** The annotations of external-dns that name a Service. */

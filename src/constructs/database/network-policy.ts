@@ -8,7 +8,8 @@ import { metadataFor } from '../render/plain-object';
 import type { TaskAccess } from '../tasks/database-tasks';
 import { warn } from '../validation/refuse';
 import { ClientService } from '../workload/options/client-service';
-import { admit } from '../workload/peer';
+import { openForAdmitted } from '../pod-parts/admitted';
+import { admit } from '../pod-parts/peer';
 
 /** The clients of the servers, and the ports that are open to them. */
 export interface DatabaseAccess {
@@ -45,6 +46,7 @@ export function addNetworkPolicy({ scope, workload, props }: Servers, access: Da
     for (const collector of collectorsOf(scope, props)) admit(policy, collector, [access.metricsPort]);
   }
   access.connections.admitIn(ApiObject.of(policy), portNumbers, clients, props.clients === undefined);
+  openForAdmitted(ApiObject.of(policy), ApiObject.of(workload));
 }
 
 const podPortsOf = ({ port, targetPort = port, tlsPort, tlsTargetPort = tlsPort }: ClientService): number[] =>

@@ -21,6 +21,10 @@ import { checkEmptyStart, FoundingRecord } from '../tasks/founding-record';
 import { requireServerCount } from '../validation/require';
 import { metricsService } from '../workload/services';
 import { requireRoomToGrow } from '../workload/volume-growth';
+import { volumeOptionOf } from '../bucket/check-options';
+import { DatabaseEngine } from '../model/contract/database-engine';
+import { isBuiltIn } from '../toolkit/base/built-in-engine';
+import { BackedUpVolumes } from '../volume-backup/backed-up-volumes';
 import { warnOfUnmetNeeds } from './unmet-needs';
 
 export interface DatabaseParts {
@@ -42,8 +46,9 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const { name, certificateNames } = options;
   const { engine } = props;
   const profile = profileOf(engine);
-  const backups = policyOf(scope, props);
-  const model = { policy: backups, restoreJob: restoreJobOf(scope, props) };
+  const ofVolumes = copiesVolumes(props);
+  const backups = ofVolumes ? undefined : policyOf(scope, props);
+  const model = { policy: backups, restoreJob: ofVolumes ? undefined : restoreJobOf(scope, props) };
   const otherChildren = scope.node.children;
   requireServerCount(scope, props.replicas);
   if (props.maxStorage !== undefined) requireRoomToGrow(scope, props.storage, props.maxStorage);
@@ -69,11 +74,25 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const tasks = createTasks(servers, model);
   addNetworkPolicy(servers, { connections, services, tasks, metricsPort });
   if (profile.backups.method === 'continuous') pods.egress?.allowBuckets(request);
+  if (ofVolumes) {
+    new BackedUpVolumes(workload, ApiObject.of(workload), props);
+    pods.egress?.allowVolumeBackups(request);
+  }
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
   addLabels(ownChildren(), props.labels ?? {});
   accounts.start(request);
   warnOfUnmetNeeds(servers, accounts);
   return { servers, accounts, connections, children: ownChildren() };
+}
+
+/** An engine of the user that writes no dumps has the backups of a StatefulWorkload. */
+function copiesVolumes({ backups, engine, initialData }: StatefulDatabaseProps): boolean {
+  if (isBuiltIn(engine) || (backups ?? initialData) === undefined) return false;
+  const { backup, restore } = DatabaseEngine.prototype;
+  return (
+    (engine.backup === backup && engine.restore === restore) ||
+    (backups !== undefined && volumeOptionOf(backups) !== undefined)
+  );
 }
 
 /** Returns the port of the metrics, if there are any. */

@@ -4,7 +4,7 @@ import { DatabaseEngine } from '../model/contract/database-engine';
 import { DatabaseRequest, DatabaseTask } from '../model/contract/request-and-tasks';
 import { addServer, members } from '../toolkit/server/server';
 import { refuse } from '../validation/refuse';
-import { values } from '../workload/container-parts';
+import { values } from '../pod-parts/container-parts';
 import { ClientService } from '../workload/options/client-service';
 import { ReadinessModel } from '../workload/options/readiness-model';
 import { StatefulWorkload } from '../workload/stateful-workload';

@@ -5,7 +5,7 @@ import { taskLabels } from '../model/names';
 import { Servers } from '../model/servers';
 import { editRendered } from '../render/phases';
 import { containersOf, requirePod } from '../render/workloads';
-import { literal } from '../workload/container-parts';
+import { literal } from '../pod-parts/container-parts';
 
 const BACKUP = 'backup';
 const USERS = 'MIGRATION_USERS';

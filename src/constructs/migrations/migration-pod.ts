@@ -2,7 +2,7 @@
 import { ApiObject } from 'cdk8s';
 import { MigrationRequest } from './require-migration';
 import * as kplus from '../kplus';
-import { RESTRICTED } from '../workload/container-parts';
+import { RESTRICTED } from '../pod-parts/container-parts';
 import { renderedWithoutEdits } from '../render/phases';
 import { Container, Pod, podSelectorOf, requirePod } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';

@@ -1,11 +1,11 @@
 import { Duration, Size } from 'cdk8s';
 import { DatabaseEngine } from './contract/database-engine';
 import { AccountsOptions } from './options/accounts-options';
-import { Backups } from './options/backups';
+import { Backups } from '../bucket/backups';
 import { Claim } from './options/claim';
 import { Credentials } from './options/credentials';
 import { Defaults } from './options/defaults';
-import { InitialData } from './options/initial-data';
+import { InitialData } from '../bucket/initial-data';
 import { Zones } from './options/zones';
 import * as kplus from '../kplus';
 import { PersistentVolumeClaimRetentionPolicy } from '../storage/claim-retention';

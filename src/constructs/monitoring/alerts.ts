@@ -1,20 +1,12 @@
 /** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
-import { runbookAnnotations } from './runbook';
-import { CAPACITY_BYTES, cronJobsOf, FREE_BYTES, ON_CLAIM, selector, serverClaims, signalsOf } from './series';
-import { Alert } from '../model/contract/engine-profile';
+import { cronJobsOf, signalsOf } from './series';
+import { absenceAlert, absentSet, Alert, cronJobAlerts, growingAlerts, setAlerts } from '../alerts/alerts';
+import { selector } from '../alerts/series';
 import { accountsName, POOLER } from '../model/names';
 import { Servers } from '../model/servers';
 import { objectsIn } from '../render/workloads';
 
-/** By the role of a CronJob. `for` is the time that a run may take. */
-const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } = {
-  backup: { alert: 'DatabaseBackupMissing', for: '2h', summary: 'the last backup has not succeeded' },
-  verify: { alert: 'DatabaseBackupNotVerified', for: '4h', summary: 'the last test of a backup has not succeeded' },
-  repair: { alert: 'DatabaseRepairMissing', for: '24h', summary: 'the last repair has not succeeded' },
-};
-
-/** The rules of a group of Prometheus. */
-export function alertRules(servers: Servers, runbookUrl: string | undefined): object[] {
+export function databaseAlerts(servers: Servers): Alert[] {
   // Programs patch rules by their index, so new alerts come last.
   const parts = [
     serverAlerts,
@@ -31,76 +23,18 @@ export function alertRules(servers: Servers, runbookUrl: string | undefined): ob
     expiryAlerts,
     growthAlerts,
   ];
-  const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
-  return alerts.map(({ summary, isCritical, ...rule }) => ({
-    ...rule,
-    labels: { severity: isCritical ? 'critical' : 'warning' },
-    annotations: {
-      summary: `Database ${servers.workload.name}: ${summary}.`,
-      ...runbookAnnotations(rule.alert, servers.workload.metadata.namespace, runbookUrl),
-    },
-  }));
+  return parts.flatMap((alertsOf) => alertsOf(servers));
 }
 
-function serverAlerts(servers: Servers): Alert[] {
-  const { name } = servers.workload;
-  const set = selector(servers, `statefulset="${name}"`);
-  const lacksServers = `kube_statefulset_status_replicas_ready${set} < kube_statefulset_replicas${set}`;
-  return [
-    { alert: 'DatabaseServerNotReady', expr: lacksServers, for: '15m', summary: 'a server is not ready' },
-    {
-      alert: 'DatabaseMajorityNotReady',
-      expr: `2 * ${lacksServers}`,
-      for: '2m',
-      summary: 'most servers are not ready',
-      isCritical: true,
-    },
-    {
-      alert: 'DatabaseVolumeFills',
-      expr: fillingVolumes(servers),
-      for: '5m',
-      summary: 'less than a quarter of a volume is free',
-    },
-  ];
-}
+const serverAlerts = (servers: Servers): Alert[] => setAlerts(servers, servers.request.backupClaim?.name);
 
-function fillingVolumes(servers: Servers): string {
-  const { request } = servers;
-  const ofServers = `${FREE_BYTES} / ${CAPACITY_BYTES} < 0.25 and ${ON_CLAIM} ${serverClaims(servers)}`;
-  if (request.backupClaim === undefined) return ofServers;
-  // The kubelet measures a volume only while a pod mounts it.
-  const backups = `${selector(servers, `persistentvolumeclaim="${request.backupClaim.name}"`)}[25h]`;
-  const lastFree = `last_over_time(${FREE_BYTES}${backups}) / last_over_time(${CAPACITY_BYTES}${backups})`;
-  return `${ofServers} or ${ON_CLAIM} ${lastFree} < 0.25`;
-}
-
-/** A PVC doubles when less than a third is free. So it stays that full only if its growth fails, or has ended. */
 function growthAlerts(servers: Servers): Alert[] {
-  const { maxStorage } = servers.props;
-  if (maxStorage === undefined) return [];
   const { workload, props } = servers;
+  if (props.maxStorage === undefined) return [];
   const names =
     props.claim?._existingName ??
     `(${workload._claimTemplates.map(({ name }) => name).join('|')})-${workload.name}-[0-9]+`;
-  const own = selector(servers, `persistentvolumeclaim=~"${names}"`);
-  const filling = `${FREE_BYTES}${own} / ${CAPACITY_BYTES}${own} < 1 / 3`;
-  // A file system takes up to a tenth of its volume for itself.
-  const limit = Math.floor(maxStorage.toKibibytes() * 1024 * 0.9);
-  const whileSize = (comparison: string): string => `${filling} and ${CAPACITY_BYTES}${own} ${comparison} ${limit}`;
-  return [
-    {
-      alert: 'DatabaseVolumeDoesNotGrow',
-      expr: whileSize('<'),
-      for: '15m',
-      summary: 'a volume is filling, and does not grow',
-    },
-    {
-      alert: 'DatabaseVolumeNearLimit',
-      expr: whileSize('>='),
-      for: '15m',
-      summary: 'a volume has reached maxStorage, and is filling',
-    },
-  ];
+  return growingAlerts(servers, names, props.maxStorage);
 }
 
 function accountAlerts(servers: Servers): Alert[] {
@@ -110,22 +44,9 @@ function accountAlerts(servers: Servers): Alert[] {
   return [{ alert: 'DatabaseAccountsNotApplied', expr, for: '10m', summary: 'a declared login does not work' }];
 }
 
-function taskAlerts(servers: Servers): Alert[] {
-  // The CronJobs of a stopped database are suspended on purpose.
-  if (servers.props.replicas === 0) return [];
-  return cronJobsOf(servers).flatMap(({ role, own }) => {
-    const alert = TASK_ALERTS[role];
-    if (!alert) return [];
-    // A CronJob that has never succeeded has no time of success.
-    const lastSuccess = `(kube_cronjob_status_last_successful_time${own} or kube_cronjob_created${own})`;
-    const causes = [
-      `kube_cronjob_status_last_schedule_time${own} > ${lastSuccess}`,
-      `kube_cronjob_next_schedule_time${own} < time()`,
-      `kube_cronjob_spec_suspend${own} == 1`,
-    ];
-    return { ...alert, expr: causes.join(' or ') };
-  });
-}
+/** The CronJobs of a stopped database are suspended on purpose. */
+const taskAlerts = (servers: Servers): Alert[] =>
+  servers.props.replicas === 0 ? [] : cronJobAlerts(cronJobsOf(servers));
 
 function restoreAlerts(servers: Servers): Alert[] {
   if (servers.props.initialData === undefined || !servers.request.restore) return [];
@@ -221,13 +142,12 @@ function signalAlerts(servers: Servers): Alert[] {
 }
 
 function absenceAlerts(servers: Servers): Alert[] {
-  const { props, scope, workload } = servers;
+  const { props, scope } = servers;
   if (props.replicas === 0) return [];
-  const causes = [`absent(kube_statefulset_replicas${selector(servers, `statefulset="${workload.name}"`)})`];
+  const causes = [absentSet(servers)];
   // A monitor of the user may give its targets other labels.
   if (objectsIn(scope).some(({ kind }) => kind === 'ServiceMonitor')) {
     causes.push(`absent(${scrapes(servers)})`, `${scrapes(servers)} == 0`);
   }
-  const summary = 'Prometheus gets no metrics, so other alerts cannot fire';
-  return [{ alert: 'DatabaseMetricsAbsent', expr: causes.join(' or '), for: '15m', summary }];
+  return [absenceAlert(causes)];
 }

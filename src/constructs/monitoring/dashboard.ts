@@ -4,16 +4,8 @@
  *
  * @see https://grafana.com/docs/grafana/latest/dashboards/build-dashboards/view-dashboard-json-model/
  */
-import {
-  CAPACITY_BYTES,
-  cronJobsOf,
-  FREE_BYTES,
-  Monitored,
-  ON_CLAIM,
-  selector,
-  serverClaims,
-  signalsOf,
-} from './series';
+import { cronJobsOf, Monitored, signalsOf } from './series';
+import { CAPACITY_BYTES, FREE_BYTES, ON_CLAIM, selector, serverClaims } from '../alerts/series';
 import { Graph } from '../model/contract/engine-profile';
 import { Servers } from '../model/servers';
 import { hashOfText } from '../render/names';

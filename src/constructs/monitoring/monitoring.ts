@@ -1,13 +1,12 @@
 /** Objects of a database for the Prometheus operator and Grafana. Each is rendered after all calls of the user. */
 import { ApiObject, Lazy } from 'cdk8s';
-import { alertRules } from './alerts';
+import { databaseAlerts } from './alerts';
+import { MONITORING, PrometheusOptions, prometheusRule } from '../alerts/prometheus-rule';
 import { dashboard, dashboardName } from './dashboard';
-import { DashboardOptions, PrometheusOptions } from '../model/options/add-on-options';
+import { DashboardOptions } from '../model/options/add-on-options';
 import { metadataOf, Servers } from '../model/servers';
 import { plainObject } from '../render/plain-object';
 import { refuse, warn } from '../validation/refuse';
-
-const MONITORING = 'monitoring.coreos.com/v1';
 
 /** Tools such as Flux's `commonMetadata` replace the labels `app.kubernetes.io/*` of Services. */
 const METRICS_LABEL = 'cdk8s-stateful/metrics-of';
@@ -20,17 +19,8 @@ export function metricsLabels({ workload }: Servers): { [key: string]: string } 
 /** @param current gives the servers, which a later call may create anew */
 export function createPrometheusRule(current: () => Servers, { labels, runbookUrl }: PrometheusOptions): ApiObject {
   const servers = current();
-  if (runbookUrl !== undefined && !/^https?:\/\/[^\s#{}]+$/.test(runbookUrl)) {
-    refuse(
-      servers.scope,
-      `runbookUrl is '${runbookUrl}'`,
-      'the alerts would not lead to their sections',
-      "Write the address of a page, without '#', such as 'https://wiki.example.com/on-call'",
-    );
-  }
-  return plainObject(servers.scope, 'Alerts', MONITORING, 'PrometheusRule', metadataOf(servers, labels), () => ({
-    groups: [{ name: servers.workload.name, rules: alertRules(current(), runbookUrl) }],
-  }));
+  const rule = { metadata: metadataOf(servers, labels), kind: 'Database', runbookUrl };
+  return prometheusRule(servers.scope, rule, () => databaseAlerts(current()));
 }
 
 export function createServiceMonitor(servers: Servers, { labels }: PrometheusOptions): ApiObject {

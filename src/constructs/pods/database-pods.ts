@@ -1,9 +1,10 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { isBuiltIn } from '../toolkit/base/built-in-engine';
-import { ignoreDisruptions, protectFromAutoscalers } from './disruptions';
+import { ignoreDisruptions, protectFromAutoscalers } from '../pod-parts/disruptions';
+import { followServers } from '../pod-parts/follow-servers';
 import { EgressPolicies } from './egress-policies';
-import { askForNativeSidecars, joinMesh } from './meshes';
+import { askForNativeSidecars, joinMesh } from '../pod-parts/meshes';
 import { completeResources } from './resources';
 import { pullSecretNames } from './supporting-pod';
 import { Pods, SupportingPod } from '../model/pods';
@@ -92,15 +93,6 @@ function reportLastLines(object: ApiObject, names?: readonly string[]): void {
     const own = containersOf(requirePod(object, json)).filter(({ name }) => names?.includes(name) ?? true);
     for (const container of own) container.terminationMessagePolicy ??= 'FallbackToLogsOnError';
   });
-}
-
-function followServers({ spec }: Pod, servers: Pod): void {
-  const { affinity, nodeSelector, securityContext, tolerations } = servers.spec;
-  spec.securityContext ??= securityContext;
-  spec.tolerations ??= tolerations;
-  if (spec.nodeSelector ?? spec.affinity?.nodeAffinity) return;
-  spec.nodeSelector = nodeSelector;
-  if (affinity?.nodeAffinity) spec.affinity = { ...spec.affinity, nodeAffinity: affinity.nodeAffinity };
 }
 
 function addPullSecrets({ spec }: Pod, servers: Pod, props: StatefulDatabaseProps): void {

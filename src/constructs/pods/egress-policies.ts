@@ -3,12 +3,13 @@ import { Construct } from 'constructs';
 import * as kplus from '../kplus';
 import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { taskLabels } from '../model/names';
-import { portOf } from '../model/options/bucket';
+import { portOf } from '../bucket/bucket';
 import { Destination, Outside } from '../model/pods';
 import { shortHash } from '../render/names';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { differ, Pod, requirePod } from '../render/workloads';
-import { podsOf } from '../workload/peer';
+import { podsOf } from '../pod-parts/peer';
+import { cronJobLabels } from '../volume-backup/cron-job';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { growthOf } from '../workload/volume-growth';
 
@@ -52,13 +53,23 @@ export class EgressPolicies extends Construct {
   }
 
   /** For servers with continuous backups. Their policy for the API server has the port 443. */
-  public allowBuckets({ backups, initialData }: DatabaseRequest): void {
+  public allowBuckets(
+    { backups, initialData }: DatabaseRequest,
+    id = 'bucket',
+    pods = this.workload.matchLabels,
+  ): void {
     const source = initialData?._spec.source === 'backups' ? initialData._spec.bucket : undefined;
     const specs = [backups?._bucket, source].flatMap((bucket) => bucket?._spec ?? []);
     if (specs.length === 0) return;
     const ports = [...new Set(specs.map((spec) => portOf(spec) ?? 443))];
     const hasIdentity = specs.some(({ secretName }) => secretName === undefined);
-    this.add('bucket', () => this.specOfOwnPods(this.workload.matchLabels, { ports, hasIdentity }));
+    this.add(id, () => this.specOfOwnPods(pods, { ports, hasIdentity }));
+  }
+
+  /** Both the servers and the CronJobs run restic. */
+  public allowVolumeBackups(request: DatabaseRequest): void {
+    this.allowBuckets(request);
+    if (request.backups) this.allowBuckets(request, 'backup', cronJobLabels(ApiObject.of(this.workload)));
   }
 
   public allowOwnPods(role: string, destination: Destination | undefined): void {

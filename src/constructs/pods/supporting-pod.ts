@@ -1,12 +1,13 @@
 import { ApiObject } from 'cdk8s';
 import { HELPERS } from '../../images/helpers';
 import * as kplus from '../kplus';
-import { TaskScheduling } from '../model/options/backups';
+import { TaskScheduling } from '../bucket/backups';
 import { Servers } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { Container } from '../render/workloads';
 import { variable } from '../toolkit/logins/variables';
-import { NOBODY, RESTRICTED } from '../workload/container-parts';
+import { NOBODY, RESTRICTED } from '../pod-parts/container-parts';
+import { placement } from '../pod-parts/placement';
 import { pullSecrets } from '../workload/pod-spec';
 
 /** A rendered container that runs a script in the image of curl. */
@@ -53,9 +54,6 @@ export function placedPod(
   nodes?: TaskScheduling,
   secrets?: readonly string[],
 ): kplus.k8s.PodSpec {
-  const scheduling = new kplus.PodScheduling(pod);
-  if (nodes?.attract) scheduling.attract(nodes.attract);
-  if (nodes?.tolerate) scheduling.tolerate(nodes.tolerate);
   const spec = pod._toPodSpec();
-  return { ...spec, ...scheduling._toKube(), imagePullSecrets: pullSecrets(spec, secrets) };
+  return { ...spec, ...placement(nodes), imagePullSecrets: pullSecrets(spec, secrets) };
 }

@@ -22,6 +22,12 @@ export function labelFrom(text: string, suffix: string, maxLength = 63): string 
 /** The name of a Job is a label of its pods: https://kubernetes.io/docs/concepts/workloads/controllers/job/ */
 export const MAX_JOB_NAME = 63;
 
+/**
+ * The names of the Jobs of a CronJob have eleven characters more:
+ * https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
+ */
+export const MAX_CRON_JOB_NAME = 52;
+
 /** The name of a Job before `nameJob`, with room for a hyphen and the checksum. */
 export const jobStem = (text: string, role: string): string => labelFrom(text, role, MAX_JOB_NAME - 9);
 

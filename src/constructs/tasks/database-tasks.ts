@@ -13,7 +13,7 @@ import { nameJob } from '../render/names';
 import { editRendered } from '../render/phases';
 import { requirePod } from '../render/workloads';
 import { unawaited } from '../toolkit/tls/issuance';
-import { UNPRIVILEGED, values } from '../workload/container-parts';
+import { UNPRIVILEGED, values } from '../pod-parts/container-parts';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
 const TASK_RESOURCES: kplus.ContainerResources = {

@@ -3,17 +3,11 @@ import * as kplus from '../kplus';
 import { TaskProps, TaskSchedule } from '../model/contract/task-plan';
 import { taskLabels } from '../model/names';
 import { placedPod } from '../pods/supporting-pod';
-import { hashOfText, MAX_JOB_NAME, shortHash } from '../render/names';
+import { hashOfText, MAX_CRON_JOB_NAME, MAX_JOB_NAME, shortHash } from '../render/names';
 import { plainObject } from '../render/plain-object';
 import { refuse } from '../validation/refuse';
 import { withoutStatelessDefaults } from '../workload/container-defaults';
 import type { StatefulWorkload } from '../workload/stateful-workload';
-
-/**
- * The names of its Jobs have eleven characters more:
- * https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
- */
-const MAX_CRON_JOB_NAME = 52;
 
 /**
  * A Job or CronJob for a database. Its pods have other labels than the servers, or the Services would send clients to

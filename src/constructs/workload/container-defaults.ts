@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { UNPRIVILEGED } from './container-parts';
+import { UNPRIVILEGED } from '../pod-parts/container-parts';
 import * as kplus from '../kplus';
 
 /**

@@ -1,4 +1,6 @@
-import { admit } from './peer';
+import { ApiObject } from 'cdk8s';
+import { openForAdmitted } from '../pod-parts/admitted';
+import { admit } from '../pod-parts/peer';
 import * as kplus from '../kplus';
 import { metadataFor } from '../render/plain-object';
 
@@ -8,12 +10,13 @@ import { metadataFor } from '../render/plain-object';
  */
 export function isolated(workload: kplus.Workload): void {
   const deny = { default: kplus.NetworkPolicyTrafficDefault.DENY };
-  new kplus.NetworkPolicy(workload, 'Isolation', {
+  const policy = new kplus.NetworkPolicy(workload, 'Isolation', {
     metadata: metadataFor(workload, `${workload.name}-isolation`),
     selector: workload,
     ingress: deny,
     egress: deny,
   });
+  openForAdmitted(ApiObject.of(policy), ApiObject.of(workload));
 }
 
 /** Lets only the clients and the replicas themselves connect: members of a cluster have to reach each other. */
@@ -23,4 +26,5 @@ export function closedTo(workload: kplus.Workload, clients: readonly kplus.INetw
     selector: workload,
   });
   for (const client of [workload, ...clients]) admit(policy, client);
+  openForAdmitted(ApiObject.of(policy), ApiObject.of(workload));
 }

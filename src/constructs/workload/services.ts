@@ -21,12 +21,29 @@ export function headlessService(
   metadata: ApiObjectMetadata,
   publishNotReadyAddresses: boolean,
 ): ApiObject {
-  return plainService(workload, id, metadata, () => {
-    const ports = workload.containers
-      .flatMap((container) => container.ports)
-      .filter(({ number }) => number !== metricsPorts.get(workload));
-    return { clusterIp: 'None', publishNotReadyAddresses, selector: workload.matchLabels, ports: servicePorts(ports) };
-  });
+  return plainService(workload, id, metadata, () => ({
+    clusterIp: 'None',
+    publishNotReadyAddresses,
+    ...toPods(workload),
+  }));
+}
+
+function toPods(workload: kplus.Workload): kplus.k8s.ServiceSpec {
+  const ports = workload.containers
+    .flatMap((container) => container.ports)
+    .filter(({ number }) => number !== metricsPorts.get(workload));
+  return { selector: workload.matchLabels, ports: servicePorts(ports) };
+}
+
+/** The Service for the clients of a StatefulWorkload. The first call creates it. */
+export function serviceOfAllPorts(workload: kplus.Workload): ApiObject {
+  const name = `${workload.name}-client`;
+  const spec = (): kplus.k8s.ServiceSpec =>
+    toPods(workload).ports
+      ? toPods(workload)
+      : refuse(workload, 'no container has a port', `the Service ${name} needs one`, 'Give the container a portNumber');
+  const present = workload.node.tryFindChild('ClientService') as ApiObject | undefined;
+  return present ?? plainService(workload, 'ClientService', metadataFor(workload, name), spec);
 }
 
 /** A Service for clients. Its endpoints are the pods that are ready. */

@@ -1,5 +1,10 @@
 import { ApiObject, ApiObjectMetadataDefinition, Size } from 'cdk8s';
-import { Construct } from 'constructs';
+import { Construct, IConstruct } from 'constructs';
+import { connectClient } from './connect';
+import { WorkloadConnectOptions } from './options/workload-connect-options';
+import { workloadAlerts } from './workload-alerts';
+import { PrometheusOptions, prometheusRule } from '../alerts/prometheus-rule';
+import { BackedUpVolumes } from '../volume-backup/backed-up-volumes';
 import { Failover } from './options/failover';
 import { addDisruptionBudget, defaultBudget } from './budget';
 import {
@@ -27,7 +32,7 @@ import { GoverningService } from './options/governing-service';
 import { Guarantee } from './options/guarantee';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { podSpec } from './pod-spec';
-import { headlessService } from './services';
+import { headlessService, serviceOfAllPorts } from './services';
 import { HELPERS } from '../../images/helpers';
 import { refuse } from '../validation/refuse';
 import { addGrowth, requireRoomToGrow, SidecarOptions } from './volume-growth';
@@ -62,7 +67,8 @@ import { limitSizes } from '../render/phases';
  * capabilities, and the seccomp profile of the container runtime. Fields in the `securityContext` of a container take
  * precedence. If that asks for privileges or capabilities, it is used as it is.
  *
- * If you use a release of cdk8s-plus other than 28, wrap its `Volume`, `Probe`, `EnvFrom` or `Node` in
+ * With a release of cdk8s-plus other than 28, TypeScript says `Types have separate declarations of a private
+ * property`. Then wrap its `Volume`, `Probe`, `EnvFrom` or `Node` in
  * `AnyRelease.of(...)`. Pass this workload to its `Service` or `connections` as `AnyRelease.of(workload)`.
  *
  * For everything else, `ApiObject.of(workload)` takes JSON patches, which are kept as written.
@@ -165,6 +171,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     if (props.guards) addGuards(this, props);
     for (const container of props.containers ?? []) this.addContainer(container);
     for (const container of props.initContainers ?? []) this.addInitContainer(container);
+    if (props.backups ?? props.initialData) new BackedUpVolumes(this, this.apiObject, props);
     register(this);
     limitSizes(this);
     this.node.addValidation({ validate: () => this.synthesisErrors() });
@@ -328,6 +335,41 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   public podHost(ordinal: number): string {
     requireHostName(this, ordinal, this.props.ordinalsStart ?? 0, this.serviceName);
     return `${this.name}-${ordinal}.${this.serviceName}`;
+  }
+
+  /**
+   * The name of the Service for clients, `<name>-client`. It has all ports of the containers, and leads to the pods that
+   * are ready. The first call creates it.
+   */
+  public clientHost(): string {
+    return serviceOfAllPorts(this).name;
+  }
+
+  /**
+   * Gives a workload the address of the Service for clients. If `clients` is set, the NetworkPolicy also admits its pods.
+   *
+   * @param workload a workload of any release of cdk8s-plus, an ApiObject with a pod template, or a scope with one of them
+   * @param options the variables of the application
+   * @throws if no variable is named
+   */
+  public connect(workload: IConstruct, options: WorkloadConnectOptions): void {
+    connectClient(this, this.clientHost(), workload, options);
+  }
+
+  /**
+   * Adds a PrometheusRule with alerts for the pods, volumes and backups. They need the metrics of kube-state-metrics and
+   * the kubelet.
+   *
+   * @param options the labels that your Prometheus selects
+   * @returns the PrometheusRule, for JSON patches
+   */
+  public addAlerts(options: PrometheusOptions = {}): ApiObject {
+    const rule = {
+      metadata: metadataFor(this, this.name, options.labels),
+      kind: 'Workload',
+      runbookUrl: options.runbookUrl,
+    };
+    return prometheusRule(this, rule, () => workloadAlerts(this));
   }
 
   /**

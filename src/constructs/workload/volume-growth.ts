@@ -3,7 +3,7 @@ import { ApiObject, Lazy, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { addRole, Right, SHORT_TOKEN_VOLUME, TOKEN_FOLDER } from './api-access';
 import { requireSince } from './checks/dropped-fields';
-import { NOBODY, RESTRICTED } from './container-parts';
+import { NOBODY, RESTRICTED } from '../pod-parts/container-parts';
 import { StatefulWorkloadProps } from './options/stateful-workload-props';
 import { ensureServiceAccount } from './service-account';
 import { REFUSAL_ANNOTATION } from '../../manifest/annotations';
@@ -64,7 +64,7 @@ export function addGrowth(
 }
 
 export class VolumeGrowth extends Construct {
-  private readonly volumes: GrowingVolume[] = [];
+  public readonly volumes: GrowingVolume[] = [];
   private readonly name: string;
 
   constructor(

@@ -17,6 +17,7 @@ import { isPatroniPrimary } from '../live/patroni';
 import { isReady } from '../live/pod';
 import { durationText } from '../live/time';
 import { resumeStep, runNowStep } from '../workloads/cron-jobs';
+import type { LiveObjects } from '../live/objects';
 
 /** @param seconds the time of writes that may be lost */
 export function backupCheck(set: Promiser, copy: LastCopy, seconds: number): Check {
@@ -31,12 +32,15 @@ const cronJobOf = ({ subject, manifests }: Promiser, wanted: string): WrittenObj
 
 function scheduled(set: Promiser, role: string, seconds: number): Check {
   const cronJob = cronJobOf(set, role);
-  if (cronJob === undefined) return lacks('CronJobs');
-  const last = lastSuccess(set.live, cronJob);
+  return cronJob === undefined ? lacks('CronJobs') : lastRunCheck(set.live, cronJob, seconds);
+}
+
+export function lastRunCheck(live: LiveObjects, cronJob: WrittenObject, seconds: number): Check {
+  const last = lastSuccess(live, cronJob);
   if (!Number.isFinite(last))
-    return broken(`no run of CronJob ${cronJob.name} has succeeded`, [runNowStep(set.live, cronJob)]);
-  const words = `the last good run of CronJob ${cronJob.name} is ${durationText(set.live.now - last)} old`;
-  return set.live.now - last > seconds ? broken(words, [runNowStep(set.live, cronJob)]) : holds(words);
+    return broken(`no run of CronJob ${cronJob.name} has succeeded`, [runNowStep(live, cronJob)]);
+  const words = `the last good run of CronJob ${cronJob.name} is ${durationText(live.now - last)} old`;
+  return live.now - last > seconds ? broken(words, [runNowStep(live, cronJob)]) : holds(words);
 }
 
 export function resumeSteps(set: Promiser): Step[] {

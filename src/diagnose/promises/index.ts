@@ -5,7 +5,7 @@
 import type { Step } from '../../advice/step';
 import { broken, type Check, lacks, type Promiser } from './check';
 import { orderGuardCheck, protectionCheck } from './guards';
-import { type AdviceFor, lossCheck, placeCheck, upgradeCheck, withEvidence } from './outages';
+import { type AdviceFor, lossCheck, placeCheck, upgradeCheck, withEvidence, withEvidenceOf } from './outages';
 import { afterPatroniEdits } from './patroni-edits';
 import { provedCheck, searchedCheck } from './searched';
 import {
@@ -18,7 +18,7 @@ import {
 } from '../../manifest/stated';
 import type { Kinds } from '../../prove/verdict/kinds';
 import { mistakesIn } from '../../prove/verdict/stated/mistakes';
-import { declaredSet } from '../live/declared';
+import { declaredObjects, declaredSet } from '../live/declared';
 import { isTerminating, uidOf } from '../live/metadata';
 import type { LiveObjects } from '../live/objects';
 import { setStatus } from '../live/status';
@@ -26,6 +26,8 @@ import type { Workload } from '../live/workload';
 import { type PromiseCheck, repairSteps } from '../report';
 import { ownKeysIn } from '../../manifest/own-keys';
 import { isMarker } from '../../manifest/guards/recognize';
+import { volumeLossCheck } from './volume-backups';
+import { deployedAnswers, RECOVERY_POINT } from '../../prove/verdict/deployed-volumes';
 
 type NamedCheck = Check & Pick<PromiseCheck, 'id' | 'promise'>;
 
@@ -64,6 +66,7 @@ const AGAIN: Step = { words: 'after the steps above, run diagnose again' };
 
 function checksOf(live: LiveObjects, workload: Workload, kinds: Kinds): NamedCheck[] {
   const { kind, object } = workload;
+  if (kind === 'Deployment' && object !== undefined && !isTerminating(object)) return deploymentChecks(live, workload);
   if (kind !== 'StatefulSet' || object === undefined || isTerminating(object) || !mayPromise(live, workload)) return [];
   const lines = statedBy(object).stated.slice(0, MOST_STATED_LINES);
   // A description leaves out fields of the spec.
@@ -79,6 +82,21 @@ function checksOf(live: LiveObjects, workload: Workload, kinds: Kinds): NamedChe
     ...entry('guard/order', 'the order guard', orderGuardCheck(set)),
     ...entry('guard/deletion-protection', 'deletion protection', protectionCheck(set)),
   ];
+}
+
+function deploymentChecks(live: LiveObjects, { object, name, namespace }: Workload): NamedCheck[] {
+  if (statedBy(object!).stated.length === 0) return [];
+  const { manifests, cluster } = declaredObjects(live);
+  const workload = live.ofKind('Deployment', namespace).find((each) => each.name === name);
+  if (workload === undefined) return [];
+  return deployedAnswers(workload, manifests, { kubernetes: live.kubernetes, cluster, running: {} }).flatMap(
+    ({ line, stated, answer }) =>
+      entry(
+        RECOVERY_POINT,
+        line,
+        withEvidenceOf(answer, volumeLossCheck({ live, workload, manifests }, answer, stated?.seconds)),
+      ),
+  );
 }
 
 function statedCheck(stated: Stated, set: Promiser): Check {

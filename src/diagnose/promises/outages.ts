@@ -33,6 +33,8 @@ import { isHeldBack } from '../workloads/held-budget';
 import { blockingBudget, budgetSteps, budgetText } from '../workloads/budget';
 import { resumePatroni } from '../workloads/paused-patroni';
 import { restoreAccess, staleLock } from '../workloads/stale-lock';
+import { volumeLossCheck } from './volume-backups';
+import { readSidecar } from '../../subject/volume-backups';
 
 /** The change of the manifests with which `prove` proves a line that it refutes. */
 export type AdviceFor = (stated: Stated) => readonly Step[];
@@ -43,10 +45,11 @@ const answerOf = (stated: Stated, subject: Subject, { manifests }: Promiser): Di
 const asItRuns = perObject((set: Promiser): Subject => ({ ...set.subject, running: runningOf(set) }));
 
 /** The facts about the running objects, with the assumptions beside a tick. The age of the backups is read instead. */
-export function withEvidence(stated: Stated, set: Promiser, check: Check): Check {
-  const evidence = answerOf(stated, asItRuns(set), set).evidence.filter(
-    ({ name, state }) => name !== 'backups' || state !== 'assumed',
-  );
+export const withEvidence = (stated: Stated, set: Promiser, check: Check): Check =>
+  withEvidenceOf(answerOf(stated, asItRuns(set), set), check);
+
+export function withEvidenceOf(answer: DirectAnswer, check: Check): Check {
+  const evidence = answer.evidence.filter(({ name, state }) => name !== 'backups' || state !== 'assumed');
   const assumes = check.verdict === 'holds' ? assumptionsIn(evidence) : [];
   return {
     ...check,
@@ -140,6 +143,9 @@ export function placeCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor):
 export function lossCheck(stated: Stated, set: Promiser, adviceFor: AdviceFor): Check {
   const { live, workload, manifests } = set;
   const { outage = 'cluster', seconds = 0 } = stated;
+  const { manifest } = set.subject;
+  if (readSidecar(manifest.raw))
+    return volumeLossCheck({ live, workload: manifest, manifests }, answerOf(stated, asItRuns(set), set), seconds);
   if (lacksSettings(set)) return lacks('ConfigMaps of the database');
   const running = asItRuns(set);
   if (outage === 'zone' && running.running!.servers.some(({ zone }) => zone === undefined))

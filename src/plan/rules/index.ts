@@ -98,6 +98,7 @@ import { type Consequence, HEADLINES } from '../report';
 import { contendedClaim } from './claims/contended-claim';
 import { configuration, newNeeds, podSecurity, syncOrder } from './pods/dependencies';
 import type { SetChange } from '../changes/set-change';
+import { deployedRecoveryPoints, volumeBackups, volumeCronJob } from './lifecycle/volume-backups';
 
 /**
  * These judge the request itself. If it is refused, the other rules describe the time after the steps that replace it.
@@ -128,6 +129,7 @@ const RULES: readonly Rule[] = [
   takenClaim,
   otherDatabase,
   statedGuarantees,
+  objectRule(deployedRecoveryPoints),
   changedGuards,
   objectRule(changedPolicy),
   objectRule(weakenedMarker),
@@ -163,6 +165,8 @@ const RULES: readonly Rule[] = [
   lostProtection,
   becomesDisposable,
   objectRule(stoppedBackups),
+  volumeBackups,
+  objectRule(volumeCronJob),
   lostWatch,
   waitingCommits,
 

@@ -8,7 +8,7 @@ import { perObject } from '../../manifest/per-object';
 import { allContainers, claimTemplates, podSpec } from '../../manifest/workloads';
 import { typed } from '../../manifest/api/typed';
 import { MAX_REPLICAS } from '../../manifest/limits';
-import { withoutGrowth } from '../../subject/growth';
+import { withoutHelpers } from '../../subject/helper-containers';
 import { linear } from '../../manifest/linear';
 
 export interface Mount {
@@ -63,7 +63,7 @@ export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod =
     const data = `template ${namespace}/${name}/${template}`;
     sources.set(template, { data, isGenerated: false, prefix: `${template}-${name}-` });
   }
-  return allContainers(withoutGrowth(pod)).flatMap((container) =>
+  return allContainers(withoutHelpers(pod)).flatMap((container) =>
     mountsAndDevices(container).map((mount) => ({
       container: container.name,
       path: `/${withoutSlashes(mount.mountPath)}`,

@@ -2,13 +2,13 @@
 import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { allContainers, podSpec } from '../../manifest/workloads';
-import { withoutGrowth } from '../../subject/growth';
+import { withoutHelpers } from '../../subject/helper-containers';
 import { type Applied, latestOf } from '../apply/applied';
 import { linear } from '../../manifest/linear';
 
 /** The names of the images without registry, folder and tag. */
 function imagesOf({ raw }: WrittenObject): string {
-  const names = allContainers(withoutGrowth(podSpec(raw))).map(({ image = '' }) =>
+  const names = allContainers(withoutHelpers(podSpec(raw))).map(({ image = '' }) =>
     image.replace(/@.*|:[^/:]*$/, '').replace(linear(/.*\//), ''),
   );
   return names.sort().join();

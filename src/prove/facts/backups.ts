@@ -7,7 +7,7 @@ import { kindAndName, type Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { durationText } from '../../manifest/stated';
 import { allContainers } from '../../manifest/workloads';
-import { helperPods, type PodGroup } from '../../subject/pod-groups';
+import { helperPods, type PodGroup, type PodTemplate } from '../../subject/pod-groups';
 import { lastCopyAfter, outcomeAfter } from '../losses';
 import { readForm } from '../losses/forms';
 import { backupCronJob, type LastCopy } from '../losses/last-copy';
@@ -25,18 +25,26 @@ const otherBackup = perObject(({ others }: Manifests) =>
 /** The controller looks every ten seconds, so it can miss a shorter deadline (cronjob_controllerv2.go). */
 const LEAST_DEADLINE = 10;
 
+export function idleJobs({ title, written }: PodTemplate): Finding[] {
+  const { suspend, parallelism, completions } = typed(written.raw, 'CronJob').spec!.jobTemplate.spec ?? {};
+  const advice = 'remove suspend, parallelism and completions from its jobTemplate';
+  return suspend || parallelism === 0 || completions === 0
+    ? [against(`the Jobs of ${title} start no pod`, advice, [written])]
+    : [];
+}
+
+export function lateStart({ title, written }: PodTemplate): Finding[] {
+  const { startingDeadlineSeconds = Infinity } = typed(written.raw, 'CronJob').spec!;
+  return startingDeadlineSeconds < LEAST_DEADLINE
+    ? [unknown(`the controller can miss the startingDeadlineSeconds of ${title}`, 'remove that field', [written])]
+    : [];
+}
+
 /** Whether the Jobs of the CronJob can run. `diagnose` sees their results instead. */
 function obstaclesOf(pods: PodGroup, { subject, manifests }: Question): Finding[] {
   const { title, written, spec } = pods;
-  const { jobTemplate, startingDeadlineSeconds = Infinity } = typed(written.raw, 'CronJob').spec!;
-  const { suspend, parallelism, completions } = jobTemplate.spec ?? {};
-  if (suspend || parallelism === 0 || completions === 0)
-    return [
-      against(`the Jobs of ${title} start no pod`, 'remove suspend, parallelism and completions from its jobTemplate', [
-        written,
-      ]),
-    ];
-  if (subject.running) return [];
+  const idle = idleJobs(pods);
+  if (idle.length > 0 || subject.running) return idle;
   const errors = STATIC_RULES.filter((rule): rule is PodRule => 'checkPods' in rule)
     .flatMap((rule) => rule.checkPods(pods, subject, manifests))
     .filter(({ severity }) => severity === 'error');
@@ -49,9 +57,7 @@ function obstaclesOf(pods: PodGroup, { subject, manifests }: Question): Finding[
         written,
       ]),
     ),
-    ...(startingDeadlineSeconds < LEAST_DEADLINE
-      ? [unknown(`the controller can miss the startingDeadlineSeconds of ${title}`, 'remove that field', [written])]
-      : []),
+    ...lateStart(pods),
   ];
 }
 
@@ -59,7 +65,7 @@ function obstaclesOf(pods: PodGroup, { subject, manifests }: Question): Finding[
  * The time that one dump may take. The newest dump is as old as its own time and the longer of a pause and the next
  * dump, because a running dump delays the next one. A dump that is stopped or left out must not happen at all.
  */
-function timeForDump({ written }: PodGroup, pause: number, allowed: number): number {
+export function timeForDump({ written }: PodTemplate, pause: number, allowed: number): number {
   const { schedule, concurrencyPolicy, startingDeadlineSeconds, jobTemplate } = typed(written.raw, 'CronJob').spec!;
   const mayOverlap = concurrencyPolicy !== 'Replace' && (startingDeadlineSeconds ?? Infinity) >= pause;
   return Math.min(
@@ -71,7 +77,11 @@ function timeForDump({ written }: PodGroup, pause: number, allowed: number): num
 }
 
 /** The controller makes up for no run of the old schedule. */
-function acrossChange({ subject }: Question, { written }: PodGroup, allowed: number): Finding[] {
+export function acrossChange(
+  subject: Pick<Question['subject'], 'inherited'>,
+  { written }: PodTemplate,
+  allowed: number,
+): Finding[] {
   const old = subject.inherited?.schedule;
   const pause = old && pauseAcross(old, typed(written.raw, 'CronJob').spec!, allowed);
   if (pause === undefined) return [];
@@ -94,7 +104,7 @@ function inTime(question: Question, copy: LastCopy, cronJob: PodGroup): Finding[
       ? [against(`no backup can be relied on, because ${noBackups.why}`, noBackups.better, [subject.manifest])]
       : []),
     ...obstaclesOf(cronJob, question),
-    ...(isDump ? acrossChange(question, cronJob, allowed) : []),
+    ...(isDump ? acrossChange(subject, cronJob, allowed) : []),
     { ...read(copy.why, [subject.manifest, cronJob.written]), figures: { seconds: copy.seconds } },
     assumed(`each ${copy.piece} is there within ${durationText(margin)}`),
   ];

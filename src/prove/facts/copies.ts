@@ -1,5 +1,15 @@
 /** The copies that a write has before it is acknowledged, and whether one of them outlasts the outage. */
-import { against, assumed, type Finder, type Finding, lostPlace, type Question, read, unknown } from './fact';
+import {
+  ADD_BACKUPS,
+  against,
+  assumed,
+  type Finder,
+  type Finding,
+  lostPlace,
+  type Question,
+  read,
+  unknown,
+} from './fact';
 import { declaring, type Replication, replicationOf, declarationOf } from './replication';
 import { isDatabase } from '../../subject/database';
 import { fullestOf } from '../../subject/fullest';
@@ -70,7 +80,7 @@ function ofOthers(question: Question, { source, form, replicator, server }: Repl
 }
 
 const ONLY_OF_DATABASES =
-  'the checker knows how long writes wait for a copy only for a StatefulDatabase with a built-in engine and a server';
+  'the checker knows how long writes wait for a copy only for a StatefulDatabase with a built-in engine and a server, and for volumes with backups';
 
 export const copies: Finder = (question) => {
   const { stated, subject, manifests } = question;
@@ -79,9 +89,7 @@ export const copies: Finder = (question) => {
   if (outcome === undefined) {
     if (stated.id !== 'stated/loses-at-most')
       return replication ? ofOthers(question, replication) : [withoutEvidence(question)];
-    const advice = isDatabase(subject)
-      ? 'give the checker all files of the database, or remove the line'
-      : 'use a StatefulDatabase, or remove the line';
+    const advice = isDatabase(subject) ? 'give the checker all files of the database, or remove the line' : ADD_BACKUPS;
     return [unknown(ONLY_OF_DATABASES, advice)];
   }
   if (outcome.writes !== 'kept') return [lost({ why: outcome.why!, better: outcome.better }, question)];

@@ -67,3 +67,6 @@ export const lostPlace = ({ outage }: Stated): Place => (outage === 'zone' ? 'zo
 
 /** The description of the nodes, if there is one. */
 export const describedNodes = ({ cluster }: Subject): string[] => (cluster.nodes ? ['the described nodes'] : []);
+
+export const ADD_BACKUPS =
+  'write backups: Backups.toBucket(bucket, options) in a StatefulWorkload or in VolumeBackups, or remove the line';

@@ -48,7 +48,9 @@ const entrances = perObject(({ others, services }: Manifests) => {
 
 const OUTSIDE = 'keep the bucket outside of the cluster';
 
-function ofEndpoint({ stated, manifests }: Question, endpoint: string): Finding {
+type Asked = Pick<Question, 'stated' | 'manifests'>;
+
+function ofEndpoint({ stated, manifests }: Asked, endpoint: string): Finding {
   const [, scheme, written, port = '443'] = /^(?:(https?):\/\/)?([\w.-]+)(?::(\d+))?(?:\/|$)/.exec(endpoint) ?? [];
   if (written === undefined) return assumed('the address of the bucket leads out of the cluster');
   const host = written.toLowerCase().replace(/\.$/, '');
@@ -70,14 +72,19 @@ function ofEndpoint({ stated, manifests }: Question, endpoint: string): Finding 
 }
 
 function ofBucket(question: Question): Finding[] {
-  const { stated, subject, manifests } = question;
-  const endpoint = stated.outage === 'volume' ? undefined : endpointOf(question);
+  const { subject, manifests } = question;
   const { encryption } =
     databaseOf(subject)?.continuousBackups ?? readBucketDumps(helperPods(subject, manifests)) ?? {};
+  return ofBucketAt(question, endpointOf(question), encryption);
+}
+
+/** @param encryption the Secret with the passphrase */
+export function ofBucketAt(question: Asked, endpoint: string | undefined, encryption: string | undefined): Finding[] {
+  const { stated } = question;
   const needsCopy = encryption !== undefined && stated.outage === 'cluster';
   return [
     assumed('the bucket can be reached'),
-    ...(endpoint === undefined ? [] : [ofEndpoint(question, endpoint)]),
+    ...(endpoint === undefined || stated.outage === 'volume' ? [] : [ofEndpoint(question, endpoint)]),
     ...(needsCopy ? [assumed(`the passphrase in the Secret ${encryption} has a copy outside of the cluster`)] : []),
   ];
 }

@@ -1,9 +1,9 @@
 /** The verdict of a guarantee that needs no search. It holds only if each fact that it needs is read or assumed. */
 import { unique } from '../../manifest/grouped';
 import type { Placement, Sentence } from '../../manifest/diagnostic';
-import { establish, type NamedFinding } from '../facts';
-import type { Figures, Question } from '../facts/fact';
-import type { Fact, FactName } from '../evidence';
+import type { NamedFinding } from '../facts';
+import type { Figures } from '../facts/fact';
+import type { Fact } from '../evidence';
 
 interface Evidenced {
   readonly why: Sentence;
@@ -33,8 +33,7 @@ export const evidenceIn = (findings: readonly NamedFinding[]): Fact[] =>
 export const assumptionsIn = (evidence: readonly Fact[]): Sentence[] =>
   unique(evidence.filter(({ state }) => state === 'assumed').map(({ text }) => text));
 
-export function answerFrom(needs: readonly FactName[], question: Question): DirectAnswer {
-  const findings = establish(needs, question);
+export function answerOf(findings: readonly NamedFinding[]): DirectAnswer {
   const evidence = evidenceIn(findings);
   const refuting = findings.find(({ isAgainst }) => isAgainst);
   if (refuting !== undefined) {

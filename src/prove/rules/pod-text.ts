@@ -2,7 +2,7 @@ import { podOf } from './pods';
 import type { PodSpec } from '../../manifest/api/types';
 import type { Manifests } from '../../manifest/objects';
 import { allContainers } from '../../manifest/workloads';
-import { withoutGrowth } from '../../subject/growth';
+import { withoutHelpers } from '../../subject/helper-containers';
 import { configNamed } from '../../subject/names/configs';
 import type { Pods } from '../../subject/pods';
 
@@ -14,7 +14,7 @@ export interface PodText {
 }
 
 export function podText(subject: Pods, manifests: Manifests): PodText {
-  const pod = withoutGrowth(podOf(subject));
+  const pod = withoutHelpers(podOf(subject));
   const names = [...new Set(configMapsIn(pod))];
   const given = names.flatMap((name) => configNamed(manifests, subject.namespace, 'ConfigMap', name) ?? []);
   return {

@@ -12,7 +12,7 @@ import type { Subject } from '../../subject';
 import type { Pods } from '../../subject/pods';
 import { scalingOf } from '../../manifest/scaling';
 import { inConstructWords } from '../../subject/construct-words';
-import { isGrowthSidecar, withoutGrowth } from '../../subject/growth';
+import { isHelperContainer, withoutHelpers } from '../../subject/helper-containers';
 
 export type Path = readonly (string | number)[];
 export interface Labels {
@@ -87,13 +87,13 @@ export const containersOf = (subject: Pods): LocatedContainer[] => [
   })),
 ];
 
-/** Without the sidecar of `maxStorage`, which does nothing for the servers. */
+/** Without the containers of `maxStorage` and `backups`, which do nothing for the servers. */
 export const workingContainers = (subject: Pods): LocatedContainer[] =>
-  containersOf(subject).filter(({ container }) => !isGrowthSidecar(container));
+  containersOf(subject).filter(({ container }) => !isHelperContainer(container));
 
 /** The init containers that can prepare a volume for the servers. */
 export const preparingContainers = (subject: Pods): readonly Container[] =>
-  withoutGrowth(podOf(subject)).initContainers ?? [];
+  withoutHelpers(podOf(subject)).initContainers ?? [];
 
 /** The working containers that run as long as the pod: init containers with restartPolicy Always are sidecars (KEP-753). */
 export const runningContainers = (subject: Pods): LocatedContainer[] =>

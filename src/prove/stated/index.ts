@@ -11,7 +11,10 @@ import type { Subject } from '../../subject';
 import type { Traits } from '../../subject/traits';
 import type { Caveat, Claim } from '../caveats/caveat';
 import type { Question } from '../facts/fact';
-import { answerFrom, type DirectAnswer } from '../outages/answer';
+import { answerOf, type DirectAnswer } from '../outages/answer';
+import { establish } from '../facts';
+import { volumeFacts } from '../facts/volume-backups';
+import { readSidecar } from '../../subject/volume-backups';
 
 export const DESCRIPTIONS: { readonly [id in StatedId]: Description } = {
   'stated/starts-in-order': STARTS_IN_ORDER,
@@ -35,8 +38,10 @@ export const claimOf = (stated: Stated): Claim => ({
 
 /** Undefined for a guarantee that a search decides. */
 export function directAnswer(question: Question): DirectAnswer | undefined {
+  if (question.stated.id === 'stated/loses-at-most' && readSidecar(question.subject.manifest.raw))
+    return answerOf(volumeFacts(question));
   const needs = DESCRIPTIONS[question.stated.id].needs?.(question);
-  return needs && answerFrom(needs, question);
+  return needs && answerOf(establish(needs, question));
 }
 
 /** The caveats of the lines that a StatefulSet states. */

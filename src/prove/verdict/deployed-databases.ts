@@ -7,7 +7,7 @@ import { ENGINES } from '../../images/servers';
 import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { isNamed } from '../../manifest/named';
-import type { Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { type Manifests, mayMention, type WrittenManifests, type WrittenObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
 import { claimNames, podSpec, startsFirst } from '../../manifest/workloads';
 import { type Pods, workloadPods } from '../../subject/pods';
@@ -24,7 +24,7 @@ const DATABASE_IMAGE = new RegExp(
 /** Deployments whose text names no such image are not parsed. Without a claim, a script probably runs a client. */
 function runsDatabase(object: WrittenObject): boolean {
   if (!isKind(object, 'Deployment')) return false;
-  if (object.source && !DATABASE_IMAGE.test(new TextDecoder().decode(object.source.bytes))) return false;
+  if (!mayMention(object, DATABASE_IMAGE)) return false;
   const pod = podSpec(object.raw);
   return pod.containers.some((container) => {
     const engine = engineOf(container);

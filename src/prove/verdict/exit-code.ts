@@ -2,6 +2,7 @@ import { failsOn } from '../../manifest/diagnostic';
 import type { Diagnostic, FailOn } from '../../manifest/diagnostic';
 import { ADMITTED, NOT_RENDERED, REMOVED_API } from '../../manifest/findings';
 import { type Cell, type SetReport, isExcused, isOpen } from '../report';
+import { RECOVERY_POINT } from './deployed-volumes';
 
 export const failsRun = (cell: Cell, failOn: FailOn): boolean =>
   cell.verdict === 'INVALID' ||
@@ -15,7 +16,7 @@ export const failsRun = (cell: Cell, failOn: FailOn): boolean =>
 export function exitCodeOf(diagnostics: readonly Diagnostic[], all: readonly SetReport[], failOn: FailOn): number {
   const sets = all.filter(({ aside }) => aside === undefined);
   const unreadable = diagnostics.some(
-    ({ rule, severity }) => severity === 'error' && ![ADMITTED, REMOVED_API].includes(rule),
+    ({ rule, severity }) => severity === 'error' && ![ADMITTED, REMOVED_API, RECOVERY_POINT].includes(rule),
   );
   if (unreadable) return 2;
   const isRefuted = (cell: Cell) => failsRun(cell, failOn);
@@ -23,8 +24,9 @@ export function exitCodeOf(diagnostics: readonly Diagnostic[], all: readonly Set
   if (diagnostics.some(isFound) || sets.some((set) => set.diagnostics.some(isFound) || set.cells.some(isRefuted))) {
     return 1;
   }
-  // Nothing is proved without a guarantee that applies to the set, or if a chart could not be rendered.
-  const isPartial = diagnostics.some(({ rule }) => rule === NOT_RENDERED);
+  // Nothing is proved without a guarantee that applies to the set, if a chart could not be rendered, or if the
+  // recovery point of a Deployment is undecided.
+  const isPartial = diagnostics.some(({ rule }) => rule === NOT_RENDERED || rule === RECOVERY_POINT);
   const isUndecided = ({ cells, onlyHygiene }: SetReport) => (cells.length === 0 && !onlyHygiene) || cells.some(isOpen);
   return isPartial || sets.some(isUndecided) ? 3 : 0;
 }

@@ -2,14 +2,11 @@
 import { GUARANTEES_ANNOTATION } from '../../manifest/annotations';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { annotationOf } from '../../manifest/metadata';
-import { allObjects, kindAndName, type Manifests, type WrittenObject } from '../../manifest/objects';
+import { allObjects, kindAndName, type Manifests, mayMention } from '../../manifest/objects';
 import { FOR_STATEFUL_SETS, isKnownKey, meansGuarantees, ownKeysIn } from '../../manifest/own-keys';
+import { statesRecoveryPoint } from './deployed-volumes';
 
 const RULE = 'manifest/unknown-key';
-
-/** Most objects are never parsed. */
-const mayHaveKey = ({ source }: WrittenObject): boolean =>
-  source === undefined || /cdk8s.?stateful/i.test(new TextDecoder().decode(source.bytes));
 
 export function unreadKeys(manifests: Manifests): Diagnostic[] {
   const { statefulSets } = manifests;
@@ -17,7 +14,7 @@ export function unreadKeys(manifests: Manifests): Diagnostic[] {
   const isCopy = (key: string, value: unknown): boolean =>
     statefulSets.some(({ raw }) => annotationOf(raw, key) === value);
   return allObjects(manifests)
-    .filter(mayHaveKey)
+    .filter((object) => mayMention(object, /cdk8s.?stateful/i))
     .flatMap((object) => {
       const isSet = object.kind === 'StatefulSet';
       const keys = ownKeysIn(object.raw).filter(({ key }) => !(isSet && meansGuarantees(key)));
@@ -30,6 +27,12 @@ export function unreadKeys(manifests: Manifests): Diagnostic[] {
           return [{ ...finding, message: `${kindAndName(object)} has the key ${key}, which nothing reads`, advice }];
         }
         if (!FOR_STATEFUL_SETS.includes(key) || isCopy(key, value)) return [];
+        if (
+          key === GUARANTEES_ANNOTATION &&
+          path.join() === 'metadata,annotations' &&
+          statesRecoveryPoint(object, manifests)
+        )
+          return [];
         const message = `${kindAndName(object)} has ${key} in ${path.join('.')}, where nothing reads it`;
         return [{ ...finding, message, advice: 'move it to the annotations of a StatefulSet' }];
       });

@@ -167,7 +167,7 @@ export function diagnosisSummary(diagnosis: Diagnosis, palette: Palette): string
   const line = [
     ...(sets.length > 0 || workloads.length === 0 ? [countsText('StatefulSets', withStatesOfParts(diagnosis))] : []),
     ...(workloads.length > 0 ? [countsText(sets.length > 0 ? 'Other workloads' : 'Workloads', workloads)] : []),
-    ...promiseCounts(sets),
+    ...promiseCounts(entriesOf(diagnosis)),
   ].join('  ');
   const end = `Exit ${exitCode}: ${meaning}.`;
   const isLong = line.length + end.length + 2 > presentWidth();
@@ -217,7 +217,7 @@ function passedText({ sets, workloads, unread }: Diagnosis): string {
 function failureText(diagnosis: Diagnosis): string {
   const [worst] = worstFirst(entriesOf(diagnosis));
   if (worst === undefined || !isBad(worst))
-    return promisesIn(diagnosis.sets, 'broken').length > 0
+    return promisesIn(entriesOf(diagnosis), 'broken').length > 0
       ? 'a promise does not hold'
       : 'the API server rejects the new manifests';
   const noun = worst.kind === undefined ? 'a StatefulSet' : 'a workload';

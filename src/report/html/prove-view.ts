@@ -21,6 +21,7 @@ import { repeatedLists } from '../prove/repeated-lists';
 import { type SameSet, sameSets } from '../prove/same-sets';
 import { actionOf, nameOf, undecidedOf } from '../prove/set-text';
 import { summary, worstFirst } from '../prove/text';
+import { RECOVERY_POINTS_TITLE, UNCOVERED_ADVICE, UNCOVERED_TITLE, uncoveredClaimLines } from '../prove/volumes';
 
 const RESULT: { readonly [exitCode: number]: string } = {
   [EXIT.passed]: 'Nothing has to change.',
@@ -70,6 +71,8 @@ export function proveView(report: Report, options: TextOptions = {}): View {
       ...setSection(answer, isShownInFull(answer), cardOptions),
       ...(answer.outcome.status === 'PASSED' && { guarantees: guaranteesView(answer.set, sameLists.get(answer.set)) }),
     })),
+    ...listSection(RECOVERY_POINTS_TITLE, '', shown.recoveryPoints ?? []),
+    ...listSection(UNCOVERED_TITLE, UNCOVERED_ADVICE, uncoveredClaimLines(shown, Infinity)),
     ...limitSections(sets, failOn, cardOptions),
   ];
   return {
@@ -81,6 +84,9 @@ export function proveView(report: Report, options: TextOptions = {}): View {
     sections,
   };
 }
+
+const listSection = (title: string, what: string, remarks: readonly string[]): Section[] =>
+  remarks.length === 0 ? [] : [{ title, tone: 'plain', what, cards: [], remarks }];
 
 /** The failing rules of a set. Only the first few sets with the same rules get their runs. */
 const rulesOf = ({ outcome: { failing } }: SameSet): string =>

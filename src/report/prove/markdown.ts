@@ -18,6 +18,7 @@ import { PLAIN } from '../format/palette';
 import { harmless } from '../format/safe';
 import type { TextOptions } from '../format/text-options';
 import { steps } from '../timeline/steps';
+import { RECOVERY_POINTS_TITLE, UNCOVERED_TITLE, uncoveredClaimLines } from './volumes';
 
 /** The report of `prove` as a comment on a pull request: what fails is open, the rest is folded. */
 export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn' | 'runbook'> = {}): string {
@@ -43,6 +44,8 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
       ...withoutSet.map((finding) => [...findingText(finding), ''].join('\n')),
       // A comment that is too long loses its last sections.
       ...worstFirst(answers).flatMap((answer) => section(answer, titles.get(answer)!, sameLists.get(answer.set))),
+      ...listed(RECOVERY_POINTS_TITLE, shown.recoveryPoints ?? []),
+      ...listed(UNCOVERED_TITLE, uncoveredClaimLines(shown)),
       ...(notes.length === 0
         ? []
         : [folded('Not proved, and other findings', notes, shown.exitCode === EXIT.inconclusive)]),
@@ -53,6 +56,17 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
     end: summary(shown, failOn, PLAIN).map(plainText).join(' '),
   });
 }
+
+const listed = (title: string, lines: readonly string[]): string[] =>
+  lines.length === 0
+    ? []
+    : [
+        folded(
+          title,
+          lines.map((line) => `- ${plainText(line)}`),
+          false,
+        ),
+      ];
 
 /** Several answers for one name get the place of their first set. */
 function distinctTitles(answers: readonly SameSet[]): string[] {

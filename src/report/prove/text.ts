@@ -23,6 +23,7 @@ import { counted, wrap } from '../format/layout';
 import { PLAIN, type Palette } from '../format/palette';
 import { harmless, join } from '../format/safe';
 import { exitColour, ONE_SHARD, replayOf, type TextOptions } from '../format/text-options';
+import { recoveryPointsText, uncoveredClaimsText } from './volumes';
 
 export type { TextOptions };
 
@@ -84,6 +85,8 @@ function findingLines(shown: Report, options: TextOptions): string[] {
     ...(onlyFailures
       ? []
       : [
+          ...recoveryPointsText(shown),
+          ...uncoveredClaimsText(shown),
           ...notes('Other findings:', [...others, ...firstOf(ofRule(LEFT_OUT))]),
           ...(options.runbook ? runbook(shown.sets) : []),
         ]),
@@ -200,6 +203,8 @@ export function summary(report: Report, failOn: FailOn, palette: Palette): strin
   const kubernetes = kubernetesText(report.kubernetes, report.featureGates);
   const ofDeployments = report.diagnostics.filter(({ rule }) => isHygiene(rule)).length;
   if (ofDeployments > 0) counts.push(`${counted(ofDeployments, 'warning')} about Deployments`);
+  if (report.recoveryPoints)
+    counts.push(`${counted(report.recoveryPoints.length, 'recovery point')} of Deployments kept`);
   const result = counts.length === 0 ? 'nothing to prove' : counts.join(', ');
   const lines: string[] = [
     ...asideText(report.sets, failOn),

@@ -14,6 +14,7 @@ import { counted, wrap } from '../format/layout';
 import { PLAIN, type Palette } from '../format/palette';
 import { harmless, join } from '../format/safe';
 import { exitColour, ONE_SHARD, replayOf, type TextOptions } from '../format/text-options';
+import { recoveryPointsText, uncoveredClaimsText } from './volumes';
 
 /** Explains the terms of this report. */
 const WORDS =
@@ -34,6 +35,8 @@ export function verboseText(report: Report, options: TextOptions = {}): string {
   return join([
     ...shown.diagnostics.map(findingOf).flatMap((finding) => block(finding, undefined, settings)),
     ...shown.sets.flatMap((set) => setText(set, settings)),
+    ...recoveryPointsText(shown),
+    ...uncoveredClaimsText(shown, Infinity),
     ...more(shown),
     ...wrap(WORDS, ''),
     ...summary(shown, settings.palette),

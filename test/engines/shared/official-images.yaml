@@ -156,6 +156,7 @@ images:
     programs: [*alpine, rclone]
     env: XDG_CONFIG_HOME=/config
     workdir: /data
+  restic/restic:0.20.0: { source: restic/restic@v0.20.0, programs: [*alpine, flock jq nice restic] }
   quay.io/prometheuscommunity/postgres-exporter:v0.19.0:
     { source: prometheus-community/postgres_exporter@dbb1987e, programs: [*busybox, postgres_exporter] }
   quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0:

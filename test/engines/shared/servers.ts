@@ -242,6 +242,7 @@ const STEPS = {
   /** A store for the tests. conda-forge lacks the release of the default image, which takes minutes to build. */
   'rclone': () => conda('/opt/rclone', 'rclone=1.73.3'),
   'rclone-of-pods': () => goHelper('github.com/rclone/rclone'),
+  'restic': () => goHelper('github.com/restic/restic/cmd/restic'),
   'minio': () => conda('/opt/minio', 'minio-server=2025.01.20.14.49.07', 'minio-client=2025.08.13.08.35.41'),
   'azurite': () => 'npm install --prefix . --silent --no-audit --no-fund --ignore-scripts azurite@3.37.0',
   'fake-gcs-server': () => go('github.com/fsouza/fake-gcs-server@v1.56.1'),

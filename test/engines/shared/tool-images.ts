@@ -34,12 +34,20 @@ const curl = (): Image => ({
   build: `touch /cacert.pem; ln -s /opt/curl/bin/curl /usr/bin; ${BUSYBOX.build}`,
 });
 
-/** The stand-in for the image of BusyBox, curl, HAProxy, OpenSSL or rclone. Undefined for other images. */
+const restic = (): Image => ({
+  packages: ['busybox', 'jq'],
+  folders: { '/opt/restic': installed('restic') },
+  users: {},
+  build: `ln -s /opt/restic/restic /usr/bin; ${BUSYBOX.build}`,
+});
+
+/** The stand-in for the image of BusyBox, curl, HAProxy, OpenSSL, rclone or restic. Undefined for other images. */
 export function toolImage(name: string): Image | undefined {
   if (name.startsWith('busybox:')) return standIn(HELPERS.shell.image, BUSYBOX);
   if (name === OPENSSL_IMAGE) return { packages: ['openssl'], users: {} };
   if (name.includes('haproxy')) return standIn(HELPERS.haproxy.image, { ...HAPROXY, system: installed('helpers') });
   if (name.includes('/curl:')) return standIn(HELPERS.curl.image, curl());
+  if (name.startsWith('restic/restic')) return standIn(HELPERS.restic.image, restic());
   if (!name.startsWith('rclone/rclone')) return undefined;
   const programs = name.includes(':1.73.') ? join(installed('rclone'), 'programs/bin') : installed('rclone-of-pods');
   return standIn(HELPERS.rclone.image, {

@@ -5,7 +5,7 @@
 
 #include ../../toolkit/dumps/store.sh
 #include ../../toolkit/dumps/newest-in-store.sh
-#include ../../toolkit/dumps/entries.sh
+#include ../../bucket/entries.sh
 
 #include ../../toolkit/dumps/bucket-key.sh
 

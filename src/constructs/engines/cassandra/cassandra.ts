@@ -17,7 +17,7 @@ import { ZONE_VALUES } from '../../toolkit/server/zone';
 import { javaMemory, mebibytes } from '../../toolkit/sizing/sizes';
 import { authority } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

@@ -31,7 +31,7 @@ import { requireRelease } from '../../toolkit/images/release';
 import { credentialsOf } from '../../toolkit/logins/credentials';
 import { configurationName } from '../../toolkit/server/configuration';
 import { addServer, startupAttempts, voters } from '../../toolkit/server/server';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

@@ -2,7 +2,7 @@ import { escaped, file } from './configuration';
 import * as kplus from '../../kplus';
 import { ApplicationDatabase, Naming } from '../../model/contract/account-support';
 import { passwordOf, requireDatabases, userOf } from '../../toolkit/logins/application-databases';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const CLICKHOUSE_NAMING: Naming = {

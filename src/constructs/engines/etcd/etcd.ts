@@ -18,7 +18,7 @@ import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
 import { goMemory } from '../../toolkit/sizing/sizes';
 import { certificates, clientFiles } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

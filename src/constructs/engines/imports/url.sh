@@ -3,7 +3,7 @@
 # Variables: URL_FILE, and CA_FOLDER if the user has named a CA.
 # Also uses the function refuse.
 
-#include ../../toolkit/dumps/entries.sh
+#include ../../bucket/entries.sh
 
 decode() { printf %b "$(sed -E 's/\\/\\\\/g; s/%([0-9A-Fa-f][0-9A-Fa-f])/\\x\1/g' <<< "$1")"; }
 

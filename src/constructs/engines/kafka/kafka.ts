@@ -20,7 +20,7 @@ import { ZONE_VALUES } from '../../toolkit/server/zone';
 import { heap } from '../../toolkit/sizing/sizes';
 import { refuseWithoutCertificate } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

@@ -14,7 +14,7 @@ import { addServer, CERTIFICATES } from '../../toolkit/server/server';
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

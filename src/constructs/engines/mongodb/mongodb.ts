@@ -18,7 +18,7 @@ import { ACCOUNTS, accountsVolume, credentialsOf } from '../../toolkit/logins/cr
 import { addExporter } from '../../toolkit/metrics/exporter';
 import { addServer, CERTIFICATES, startupAttempts } from '../../toolkit/server/server';
 import { refuse, warn } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

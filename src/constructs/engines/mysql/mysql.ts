@@ -32,7 +32,7 @@ import { addServer, CERTIFICATES, identityOf } from '../../toolkit/server/server
 import { harmfulSettings } from '../../toolkit/server/needs';
 import { userSettings } from '../../toolkit/server/user-variables';
 import { refuse } from '../../validation/refuse';
-import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

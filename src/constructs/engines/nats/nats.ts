@@ -20,7 +20,7 @@ import { addServer, CERTIFICATES, members, startupAttempts } from '../../toolkit
 import { goMemory, plannedMemory } from '../../toolkit/sizing/sizes';
 import { authority, RELOAD_ANNOTATION } from '../../toolkit/tls/certificates';
 import { refuse, warn } from '../../validation/refuse';
-import { UNPRIVILEGED, values } from '../../workload/container-parts';
+import { UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

@@ -2,7 +2,7 @@ import { CERTIFICATES } from './paths';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { credentialsOf } from '../../toolkit/logins/credentials';
 import { authority } from '../../toolkit/tls/certificates';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** The keys of the Secret of the servers. */

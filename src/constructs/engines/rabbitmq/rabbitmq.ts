@@ -17,7 +17,7 @@ import { checkSingleLines } from '../../toolkit/server/configuration';
 import { addServer, CERTIFICATES, members } from '../../toolkit/server/server';
 import { mebibytes, plannedMemory } from '../../toolkit/sizing/sizes';
 import { authority } from '../../toolkit/tls/certificates';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

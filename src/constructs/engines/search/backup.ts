@@ -5,7 +5,7 @@ import { copyShell, SHELL } from '../../toolkit/images/shell';
 import { CERTIFICATES } from '../../toolkit/server/server';
 import { authority } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** Each database has a folder within the claim, in which its servers read and write snapshots. */

@@ -22,7 +22,7 @@ import { addServer, members } from '../../toolkit/server/server';
 import { heap } from '../../toolkit/sizing/sizes';
 import { refuseWithoutCertificate } from '../../toolkit/tls/certificates';
 import { refuse } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

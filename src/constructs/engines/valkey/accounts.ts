@@ -6,7 +6,7 @@ import { script } from '../../scripts/script';
 import { isAtLeast } from '../../toolkit/images/release';
 import { CERTIFICATES, members } from '../../toolkit/server/server';
 import { authority } from '../../toolkit/tls/certificates';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /**

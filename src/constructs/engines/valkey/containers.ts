@@ -10,7 +10,7 @@ import { configuration } from '../../toolkit/server/configuration';
 import { CERTIFICATES, startupAttempts } from '../../toolkit/server/server';
 import { userText } from '../../toolkit/server/user-variables';
 import { mountCertificates } from '../../toolkit/tls/certificates';
-import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 export const { client: PORT, sentinel: SENTINEL_PORT } = clientPorts('valkey/valkey');

@@ -4,7 +4,7 @@ import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { script } from '../../scripts/script';
 import { addExporter } from '../../toolkit/metrics/exporter';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const METRICS_PORT = 9121;

@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
 import * as kplus from '../../kplus';
 import { script } from '../../scripts/script';
-import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 export const PROXY_PORT = 6380;

@@ -22,7 +22,7 @@ import { keepReferences } from '../../toolkit/server/user-variables';
 import { authority, certificates } from '../../toolkit/tls/certificates';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

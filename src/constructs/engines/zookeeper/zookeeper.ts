@@ -11,7 +11,7 @@ import { CERTIFICATES, members } from '../../toolkit/server/server';
 import { plannedMemory } from '../../toolkit/sizing/sizes';
 import { certificates, clientFiles, mountCertificates } from '../../toolkit/tls/certificates';
 import { refuse, warn } from '../../validation/refuse';
-import { UNPRIVILEGED, values } from '../../workload/container-parts';
+import { UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { ClientService } from '../../workload/options/client-service';
 import { ReadinessModel } from '../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../workload/stateful-workload';

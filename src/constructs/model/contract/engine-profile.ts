@@ -1,3 +1,4 @@
+import type { Alert } from '../../alerts/alerts';
 import { Driver } from '../options/connect-options';
 
 /** The facts that the features need of an engine. All fields are required, so that a new engine has to answer each. */
@@ -64,14 +65,6 @@ export interface Graph {
   readonly unit: 'none' | 'short' | 'bytes' | 's' | 'ms' | 'percentunit';
   /** Its series have at most one label. */
   readonly expr: string;
-}
-
-export interface Alert {
-  readonly alert: string;
-  readonly expr: string;
-  readonly for: string;
-  readonly summary: string;
-  readonly isCritical?: boolean;
 }
 
 export const MAX_LAG_SECONDS = 60;

@@ -1,7 +1,7 @@
 import { Cron, Size } from 'cdk8s';
 import * as kplus from '../../kplus';
-import { Backups } from '../options/backups';
-import { InitialData } from '../options/initial-data';
+import { Backups } from '../../bucket/backups';
+import { InitialData } from '../../bucket/initial-data';
 import { Zones } from '../options/zones';
 
 /** The options of a database that its engine needs. */

@@ -1,7 +1,7 @@
 import { Cron, Duration, Size } from 'cdk8s';
 import { DatabaseTask } from './request-and-tasks';
 import * as kplus from '../../kplus';
-import { TaskScheduling } from '../options/backups';
+import { TaskScheduling } from '../../bucket/backups';
 
 /** A task of the engine, and what the user's options add to it. */
 export interface TaskPlan extends Pick<TaskProps, 'role' | 'scheduling' | 'timeout' | 'retries'> {

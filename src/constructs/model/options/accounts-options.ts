@@ -1,4 +1,4 @@
-import { TaskScheduling } from './backups';
+import { TaskScheduling } from '../../bucket/backups';
 import { Credentials } from './credentials';
 
 /** The password of a role. */

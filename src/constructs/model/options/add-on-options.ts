@@ -1,22 +1,3 @@
-/** Options of the objects for the Prometheus operator. */
-export interface PrometheusOptions {
-  /**
-   * The labels by which your Prometheus selects the object. Prometheus silently ignores an object without them. With
-   * kube-prometheus-stack, write `{ release: NAME }` with the name of its Helm release.
-   *
-   * @default - only the labels of the database
-   */
-  readonly labels?: { [key: string]: string };
-
-  /**
-   * Only for `addAlerts`: the address of your copy of the manual's page "On call". The `runbook_url` of each alert is
-   * this address with the anchor of its section.
-   *
-   * @default - the page in the repository of this library
-   */
-  readonly runbookUrl?: string;
-}
-
 /** Options of `addDashboard`. */
 export interface DashboardOptions {
   /**

@@ -1,6 +1,6 @@
 import * as kplus from '../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
-import { values } from '../../workload/container-parts';
+import { values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { CERTIFICATES } from '../server/server';
 import { keepReferences, referencedNames } from '../server/user-variables';

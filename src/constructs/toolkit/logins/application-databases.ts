@@ -3,7 +3,7 @@ import * as kplus from '../../kplus';
 import { ApplicationDatabase, Names, Naming } from '../../model/contract/account-support';
 import { fillPlaceholders } from '../../validation/placeholders';
 import { refuse, warn } from '../../validation/refuse';
-import { literal, values } from '../../workload/container-parts';
+import { literal, values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { referencedNames } from '../server/user-variables';
 

@@ -2,10 +2,10 @@ import { ApiObject } from 'cdk8s';
 import { Client, ClientSettings, SecretKey } from '../../model/contract/client';
 import { ConnectOptions, VariableNames } from '../../model/options/connect-options';
 import { Container, Variable } from '../../render/workloads';
+import { VARIABLE_NAME } from '../../pod-parts/client-containers';
 import { refuse } from '../../validation/refuse';
-import { literal } from '../../workload/container-parts';
+import { literal } from '../../pod-parts/container-parts';
 
-export const VARIABLE_NAME = /^[A-Za-z_][\w.-]*$/;
 /** Most drivers for Node take no path of a CA from a URL: https://nodejs.org/api/cli.html#node_extra_ca_certsfile */
 export const NODE_CA_VARIABLE = 'NODE_EXTRA_CA_CERTS';
 export const SETTING_NAMES = [
@@ -58,24 +58,6 @@ export function namedVariables(names: VariableNames, client: Client, settings: C
 export function urlVariables(name: string, user: string, password: SecretKey, settings: ClientSettings): Variable[] {
   const [start, end] = urlAroundPassword(user, settings);
   return [variable(`${name}_PASSWORD`, password), { name, value: `${start}$(${name}_PASSWORD)${literal(end)}` }];
-}
-
-/**
- * Puts variables before a container's own variables, which can then refer to them as `$(PGHOST)`.
- *
- * @throws if the container has one of them already
- */
-export function addVariables(object: ApiObject, container: Container, variables: readonly Variable[]): void {
-  const taken = container.env?.find(({ name }) => variables.some((each) => each.name === name));
-  if (taken) {
-    refuse(
-      object,
-      `the container '${container.name}' gets the variable ${taken.name} twice`,
-      'one value would hide the other',
-      "Remove it from the container. For a second database, write connect(workload, { url: 'OTHER_DATABASE_URL' }), or name its variables",
-    );
-  }
-  container.env = [...variables, ...(container.env ?? [])];
 }
 
 /** The first variable of each name. */

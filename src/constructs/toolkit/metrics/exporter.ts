@@ -1,5 +1,5 @@
 import * as kplus from '../../kplus';
-import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** The id of the user `nobody` in Debian, Ubuntu, Alpine and Oracle Linux. */

@@ -1,6 +1,6 @@
 import { HELPERS } from '../../../images/helpers';
 import * as kplus from '../../kplus';
-import { SMALL, UNPRIVILEGED, values } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const FOLDER = '/agent';

@@ -5,7 +5,7 @@ import { addZone } from './zone';
 import * as kplus from '../../kplus';
 import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { pinScripts } from '../../scripts/script';
-import { UNPRIVILEGED, values } from '../../workload/container-parts';
+import { UNPRIVILEGED, values } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 import { mountCertificates } from '../tls/certificates';
 

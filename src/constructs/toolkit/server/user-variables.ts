@@ -8,7 +8,7 @@ import * as kplus from '../../kplus';
 import { editRendered } from '../../render/phases';
 import { Container, containersOf, containersOfConstruct, requirePod, Variable } from '../../render/workloads';
 import { warn } from '../../validation/refuse';
-import { literal } from '../../workload/container-parts';
+import { literal } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const REFERENCE = /(?<!\$)\$\(([\w.-]+)\)/g;

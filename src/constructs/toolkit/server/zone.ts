@@ -6,7 +6,7 @@ import { DatabaseRequest } from '../../model/contract/request-and-tasks';
 import { metadataFor } from '../../render/plain-object';
 import { script } from '../../scripts/script';
 import { refuse } from '../../validation/refuse';
-import { SMALL, UNPRIVILEGED } from '../../workload/container-parts';
+import { SMALL, UNPRIVILEGED } from '../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const LABEL = kplus.Topology.ZONE.key;

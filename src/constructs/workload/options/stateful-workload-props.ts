@@ -6,6 +6,8 @@ import { KubernetesVersion } from './kubernetes-version';
 import { ReadinessModel } from './readiness-model';
 import { TopologySpreadConstraint } from './topology-spread';
 import { UpdateStrategy } from './update-strategy';
+import { Backups } from '../../bucket/backups';
+import { InitialData } from '../../bucket/initial-data';
 import * as kplus from '../../kplus';
 import { PersistentVolumeClaimRetentionPolicy } from '../../storage/claim-retention';
 import { Guards } from './guards';
@@ -191,7 +193,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * The clients that may connect to the replicas, on all ports. A NetworkPolicy blocks everybody else except the
    * replicas themselves; outgoing connections are not limited. Needs a network plug-in that enforces NetworkPolicies.
    * Cannot be combined with `isolate`, which also blocks DNS and connections between the replicas. For a workload that
-   * is not from cdk8s-plus, write `Peer.of(deployment)`.
+   * is not from cdk8s-plus, write `Peer.of(deployment)`. The workloads of `connect` need no entry.
    *
    * @default - everybody may connect, without a NetworkPolicy
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
@@ -219,6 +221,22 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
    * @default - no guards
    */
   readonly guards?: Guards;
+
+  /**
+   * The backups of the PVCs, such as `Backups.toBucket(bucket, { command: ['snapshot', '/backup'] })`. They add
+   * containers to the pods.
+   *
+   * @default - no backups: the data are lost with their volumes
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/volume-backups.md
+   */
+  readonly backups?: Backups;
+
+  /**
+   * The backups that each pod restores into its empty PVCs before the server starts: `InitialData.fromBackups(bucket)`.
+   *
+   * @default - the PVCs start empty
+   */
+  readonly initialData?: InitialData;
 
   /**
    * The version of the cluster. Properties that this version would silently drop are refused.

@@ -17,6 +17,7 @@ import { findResult } from '../../apply/neighbours';
 import type { Surroundings } from '../../changes/surroundings';
 import { clusterNetwork, possibleClients } from '../../references/clients';
 import { usesOf } from '../../references/databases';
+import { readRestore } from '../../../subject/volume-backups';
 import { findSwitches, type Switch, wordsOf } from '../../references/switches';
 import type { Consequence, Detail } from '../../report';
 import { claimNamesOf, mountsOf } from '../../storage/mounts';
@@ -80,6 +81,7 @@ function contentsOf({ client, from, to, names }: Switch, surroundings: Surroundi
   if (to === undefined) return 'not known';
   const old = surroundings.live.before.find(to.kind, to.namespace, to.name);
   // initialData has no effect on a database that has started without it.
+  if (readRestore((old ?? to).raw) !== undefined) return 'filled';
   const own = old === undefined ? ownDatabase(to, 'after', surroundings) : ownDatabase(old, 'before', surroundings);
   const source = own && readInitialSource(helperPods(own.subject, own.manifests));
   if (source ?? (own && databaseOf(own.subject)!.continuousSource)) {

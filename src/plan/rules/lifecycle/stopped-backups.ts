@@ -16,6 +16,7 @@ import { type ClusterNetwork, clusterNetwork } from '../../references/clients';
 import { usesOf } from '../../references/databases';
 import type { Consequence } from '../../report';
 import { breaks, detail, warning } from '../details';
+import { readResticJob } from '../../../subject/volume-backups';
 
 const SCHEDULES = [
   'k8s.mariadb.com Backup',
@@ -38,8 +39,8 @@ const runsProgram = (cronJob: WrittenObject): boolean => wordsOf(cronJob).some((
 
 function takesBackups(object: WrittenObject): boolean {
   if (!isKind(object, 'CronJob')) return SCHEDULES.includes(`${apiGroup(object)} ${object.kind}`);
-  // The rule of a StatefulDatabase judges its own.
-  if (databaseName(readTemplate(object)) !== '' || OTHER_WORK.test(object.name)) return false;
+  // Other rules judge the CronJobs of this library.
+  if (databaseName(readTemplate(object)) !== '' || readResticJob(object) || OTHER_WORK.test(object.name)) return false;
   return NAMED.test(object.name) || runsProgram(object);
 }
 

@@ -16,6 +16,9 @@ import { spreadAtRisk } from '../../../subject/uneven-spread';
 import { isInPodTemplate } from '../../changes/differences';
 import { afterPruning } from '../../changes/pod-change';
 import type { UnchangedSet, UpdatedSet } from '../../changes/set-change';
+import type { CronJobSpec } from '../../../manifest/api/types';
+import type { Manifests } from '../../../manifest/objects';
+import { resticJobOf } from '../../../subject/volume-backups';
 
 type Change = UpdatedSet | UnchangedSet;
 
@@ -76,9 +79,11 @@ function unevennessOf({ before, after }: Change): Sentence | undefined {
 }
 
 function scheduleOf({ before, after, surroundings }: Change): Inherited['schedule'] {
-  const [old, present] = [helperPods(before, surroundings.before), helperPods(after, afterPruning(surroundings))]
-    .map(backupCronJob)
-    .map((pods) => pods && typed(pods.written.raw, 'CronJob').spec);
+  const specOf = (set: Subject, manifests: Manifests): CronJobSpec | undefined => {
+    const pods = backupCronJob(helperPods(set, manifests)) ?? resticJobOf(set.manifest, manifests)?.pods;
+    return pods && typed(pods.written.raw, 'CronJob').spec;
+  };
+  const [old, present] = [specOf(before, surroundings.before), specOf(after, afterPruning(surroundings))];
   return old?.schedule === present?.schedule && old?.timeZone === present?.timeZone ? undefined : old;
 }
 

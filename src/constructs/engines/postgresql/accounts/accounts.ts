@@ -3,7 +3,7 @@ import { AccountSupport } from '../../../model/contract/account-support';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { Access } from '../../../model/options/accounts-options';
 import { script } from '../../../scripts/script';
-import { values } from '../../../workload/container-parts';
+import { values } from '../../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { POSTGRESQL_NAMING } from '../databases';
 import { PostgresqlOptions } from '../options';

@@ -7,7 +7,7 @@
 if [ -e "${FILLED_FLAG:-}" ]; then exit 0; fi
 #include ../../../toolkit/dumps/store.sh
 #include ../../../toolkit/dumps/newest-in-store.sh
-#include ../../../toolkit/dumps/entries.sh
+#include ../../../bucket/entries.sh
 #include ../../../toolkit/dumps/bucket-key.sh
 #include choose-base.sh
 #include ../server/first-segment.sh

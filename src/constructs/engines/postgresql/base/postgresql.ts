@@ -21,7 +21,7 @@ import { configuration } from '../../../toolkit/server/configuration';
 import { harmfulSettings } from '../../../toolkit/server/needs';
 import { userSettings } from '../../../toolkit/server/user-variables';
 import { mountCertificates } from '../../../toolkit/tls/certificates';
-import { UNPRIVILEGED, values } from '../../../workload/container-parts';
+import { UNPRIVILEGED, values } from '../../../pod-parts/container-parts';
 import { ClientService } from '../../../workload/options/client-service';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { accountsScript, postgresqlAccounts } from '../accounts/accounts';

@@ -5,7 +5,7 @@
  */
 import { Duration } from 'cdk8s';
 import { folderOf, placeOf, Repository, Source } from './repository';
-import { AzureBucketOptions, BucketSpec, DEFAULT_REGION, S3BucketOptions } from '../../../model/options/bucket';
+import { AzureBucketOptions, BucketSpec, DEFAULT_REGION, S3BucketOptions } from '../../../bucket/bucket';
 
 type Settings = { readonly [name: string]: string | number | undefined };
 

@@ -1,7 +1,7 @@
 /** The places in buckets that a database with failover writes and reads. */
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
-import { Bucket } from '../../../model/options/bucket';
-import { FromBackupsOptions } from '../../../model/options/initial-data';
+import { Bucket } from '../../../bucket/bucket';
+import { FromBackupsOptions } from '../../../bucket/initial-data';
 
 /** The backups of one database in a bucket. */
 export interface Repository {

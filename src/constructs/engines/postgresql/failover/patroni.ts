@@ -17,7 +17,7 @@ import { referencedNames, userText } from '../../../toolkit/server/user-variable
 import { addZone, ZONE_VALUES } from '../../../toolkit/server/zone';
 import { CERTIFICATE_REPORT } from '../../../toolkit/tls/checked-certificates';
 import { refuse } from '../../../validation/refuse';
-import { literal, values } from '../../../workload/container-parts';
+import { literal, values } from '../../../pod-parts/container-parts';
 import { ReadinessModel } from '../../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { hostBasedAuthentication, Logins } from '../authentication';

@@ -3,7 +3,7 @@ import * as kplus from '../../../kplus';
 import { DatabaseRequest, DatabaseTask } from '../../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../../scripts/script';
 import { refuse } from '../../../validation/refuse';
-import { values } from '../../../workload/container-parts';
+import { values } from '../../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { requireVersion } from '../base/checks';
 import { dataDirectories } from '../base/volumes';

@@ -1,5 +1,4 @@
 import { Pod } from '../render/workloads';
-import { KubernetesVersion } from '../workload/options/kubernetes-version';
 
 /**
  * Istio has native sidecars by default since 1.27. Linkerd has renamed its annotation, and then made them its default:
@@ -15,7 +14,7 @@ const NATIVE_SIDECARS = {
 const MEMBERSHIP = ['sidecar.istio.io/inject', 'istio.io/rev', 'istio.io/dataplane-mode', 'linkerd.io/inject'];
 
 /** With a proxy in an ordinary container, init containers cannot reach the servers, and Jobs never end. */
-export function askForNativeSidecars(pod: Pod, kubernetes: KubernetesVersion | undefined): void {
+export function askForNativeSidecars(pod: Pod, kubernetes?: { _isBefore(minor: number): boolean }): void {
   if (kubernetes?._isBefore(29)) return;
   pod.metadata = { ...pod.metadata, annotations: { ...NATIVE_SIDECARS, ...pod.metadata?.annotations } };
 }

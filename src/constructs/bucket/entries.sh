@@ -1,6 +1,6 @@
 # Reads the entries of a user's Secret or ConfigMap as editors and PowerShell save them. Needs refuse.sh.
 
-#include ../../scripts/library/print-text.sh
+#include ../scripts/library/print-text.sh
 
 # require_entry FILE OPTION exits unless the object that this option of the program names has the entry.
 require_entry() {

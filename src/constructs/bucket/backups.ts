@@ -1,7 +1,7 @@
 import { Cron, Duration, Size } from 'cdk8s';
 import { Bucket } from './bucket';
-import * as kplus from '../../kplus';
-import { madeBy } from '../../validation/factory-call';
+import * as kplus from '../kplus';
+import { madeBy } from '../validation/factory-call';
 
 /** The options that `Backups.toBucket` and `Backups.toClaim` share. */
 export interface BackupsOptions {
@@ -13,7 +13,8 @@ export interface BackupsOptions {
   readonly schedule?: Cron;
 
   /**
-   * Restores the newest backup regularly, as a test. For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis.
+   * Restores the newest backup regularly, as a test. For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis. Of a
+   * backup of volumes, it reads each file.
    *
    * @default - no backup is tested
    */
@@ -30,9 +31,9 @@ export interface BackupsOptions {
   /**
    * Requests and limits of the pod that makes the backup. A dump for a bucket is on the disk of the node until it is
    * uploaded, so request `ephemeralStorage` for a large one. The primary itself takes a continuous backup, and this pod
-   * only waits for it.
+   * only waits for it. For a backup of volumes, they apply to each container that runs restic.
    *
-   * @default - requests of 100m CPU and 128 MiB
+   * @default - requests of 100m CPU and 128 MiB. restic requests 10m and 32 MiB, and has a limit of 1 GiB
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -44,8 +45,68 @@ export interface BackupsOptions {
   readonly scheduling?: TaskScheduling;
 }
 
+/** The data of the members of a StatefulSet. */
+export enum MemberData {
+  /** Each member has all data. One member is backed up, and each member restores that backup. */
+  SAME = 'same',
+  /** Each member has data of its own. Each is backed up, and each ordinal restores its own backup. */
+  OWN = 'own',
+}
+
+/**
+ * The options for the volumes of a `StatefulWorkload`, a custom engine or `VolumeBackups`. Write `command`,
+ * `immutablePaths` or both, because a copy of the files of a running server may not open.
+ *
+ * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/volume-backups.md
+ */
+export interface VolumeBackupOptions extends BackupsOptions {
+  /**
+   * A command that writes a consistent snapshot to the directory `/backup`, or lets the server write it there. It runs
+   * beside the server, with its image, variables and mounts. A restore puts these files into `dataPath`.
+   *
+   * @default - none
+   */
+  readonly command?: string[];
+
+  /**
+   * The directory of the server for which the snapshot of `command` stands.
+   *
+   * @default - the mount path of the only PVC that is not within `immutablePaths`
+   */
+  readonly dataPath?: string;
+
+  /**
+   * Directories of the server whose files never change once they are written, such as uploads. They are copied as they
+   * are, after the snapshot of `command`.
+   *
+   * @default - none
+   */
+  readonly immutablePaths?: string[];
+
+  /**
+   * Whether the members have the same data, or each member has its own.
+   *
+   * @default - required for a StatefulSet that has volumeClaimTemplates and not exactly one replica
+   */
+  readonly members?: MemberData;
+
+  /**
+   * The size of an ephemeral PVC for `/backup` in each pod, for a snapshot that is too large for the disk of a node.
+   *
+   * @default - an `emptyDir`
+   */
+  readonly snapshotStorage?: Size;
+
+  /**
+   * The image of a static BusyBox, which starts `command`, for a mirror.
+   *
+   * @default 'docker.io/library/busybox:1.37.0-musl'
+   */
+  readonly shellImage?: string;
+}
+
 /** Options of `Backups.toBucket`. */
-export interface BucketBackupOptions extends BackupsOptions {
+export interface BucketBackupOptions extends VolumeBackupOptions {
   /**
    * How far back a restore can go, in whole days. Older backups expire after each successful one.
    *
@@ -82,7 +143,7 @@ export interface ClaimBackupOptions extends BackupsOptions {
 }
 
 /**
- * The backups of a database.
+ * The backups of a database, or of the volumes of a workload.
  *
  * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/reference/backups.md
  */
@@ -90,6 +151,7 @@ export class Backups {
   /**
    * Backups that need only a bucket. PostgreSQL with failover backs up continuously, and can be restored to any time
    * within `retention`. The others write a dump at each run. Kafka and ClickHouse have no backups.
+   * The volumes of a workload or a custom engine are copied with restic: see `VolumeBackupOptions`.
    */
   public static toBucket(bucket: Bucket, options: BucketBackupOptions = {}): Backups {
     return madeBy('toBucket', { bucket, ...options }, new Backups(options, bucket));

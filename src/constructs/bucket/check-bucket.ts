@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { dnsSubdomain } from '../../admission/names';
-import { Bucket, BucketSpec, DEFAULT_REGION } from '../model/options/bucket';
+import { Bucket, BucketSpec, DEFAULT_REGION } from './bucket';
 import { fillPlaceholders, hasPlaceholder } from '../validation/placeholders';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';

@@ -1,5 +1,5 @@
-import { madeBy } from '../../validation/factory-call';
-import { linear } from '../../../manifest/linear';
+import { madeBy } from '../validation/factory-call';
+import { linear } from '../../manifest/linear';
 
 /** The options that S3, Google Cloud Storage and Azure share. */
 export interface BucketOptions {
@@ -48,6 +48,13 @@ export interface BucketOptions {
    * @default 'docker.io/rclone/rclone:1.76.1'
    */
   readonly rcloneImage?: string;
+
+  /**
+   * The image that backs up and restores volumes, for a mirror.
+   *
+   * @default 'docker.io/restic/restic:0.20.0'
+   */
+  readonly resticImage?: string;
 }
 
 /** Options of `Bucket.s3`. */

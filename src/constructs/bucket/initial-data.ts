@@ -1,7 +1,7 @@
 import { TaskScheduling } from './backups';
 import { Bucket } from './bucket';
-import * as kplus from '../../kplus';
-import { madeBy } from '../../validation/factory-call';
+import * as kplus from '../kplus';
+import { madeBy } from '../validation/factory-call';
 
 /** The pod of the Job that loads a dump. A restore of continuous backups runs in the first server instead. */
 export interface InitialDataOptions {
@@ -24,14 +24,14 @@ export interface InitialDataOptions {
 /** Options of `InitialData.fromBackupsInClaim`, which choose a backup. */
 export interface BackupChoiceOptions extends InitialDataOptions {
   /**
-   * The name of the database that has written the backups.
+   * The name of the database or workload that has written the backups.
    *
-   * @default - the name of this database
+   * @default - the name of this one
    */
   readonly name?: string;
 
   /**
-   * For dumps, the namespace of that database, if several with its name have written to the same place.
+   * For dumps and volumes, the namespace of that database, if several with its name have written to the same place.
    *
    * @default - the only one, or this database's own if all others are older. Otherwise the restore fails and lists them
    */
@@ -46,7 +46,7 @@ export interface BackupChoiceOptions extends InitialDataOptions {
 
   /**
    * One dump, such as `orders-20260102T030000Z.sql.gz`, in place of `name`, `namespace` and `time`. This is also how
-   * PostgreSQL with failover restores a dump from a bucket. An engine of your own requires it.
+   * PostgreSQL with failover restores a dump from a bucket. A subclass of `DatabaseEngine` with dumps requires it.
    *
    * @default - the newest backup. The restore fails if that may come from a server that had started empty
    */
@@ -214,7 +214,7 @@ export type InitialDataSpec =
  * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/move-in-and-out.md
  */
 export class InitialData {
-  /** Restores what `Backups.toBucket` has written, for this database or for another. The backups are only read. */
+  /** Restores what `Backups.toBucket` has written, for this database or workload, or for another. The backups are only read. */
   public static fromBackups(bucket: Bucket, options: FromBackupsOptions = {}): InitialData {
     const source = options.file === undefined ? 'backups' : 'own-dump';
     return madeBy('fromBackups', { bucket, ...options }, new InitialData({ ...options, source, bucket }));
