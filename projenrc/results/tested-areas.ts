@@ -87,6 +87,13 @@ const AREAS: readonly Area[] = [
     files: ['continuous/*', 'drill/continuous'],
   },
   {
+    area: '[backups of volumes](volume-backups.md)',
+    tested:
+      'with an S3 store, under writes: an application with SQLite and uploads, etcd, and shards. Backups and restores that are killed, and the loss of the namespace',
+    untested: "Azure, Google Cloud Storage, the BusyBox of restic's image",
+    files: ['volume-backups/*'],
+  },
+  {
     area: '[runbooks](../how-to/recover-a-database.md)',
     tested: 'PostgreSQL, from the production example',
     untested: '',

@@ -11,6 +11,7 @@ import { withSuccessors } from '../manifest/successors';
 import { searchableText } from '../manifest/text';
 import type { ProveInput } from '../prove';
 import type { Source } from '../report/format/code-window';
+import { statesRecoveryPoint } from '../prove/verdict/deployed-volumes';
 import { counted } from '../report/format/layout';
 
 export interface Input {
@@ -35,10 +36,11 @@ export function sourceOf(files: readonly ManifestFile[]): Source {
   return (path) => sources.get(path)?.();
 }
 
-/** A message if there is no StatefulSet, and no finding that explains why, such as unreadable input. */
+/** A message if there is no StatefulSet, no other workload with a guarantee, and no finding that explains why, such as unreadable input. */
 export function nothingToProve({ manifests, diagnostics, objects }: ReadResult): string | undefined {
   if (
     manifests.statefulSets.length > 0 ||
+    manifests.others.some((object) => statesRecoveryPoint(object, manifests)) ||
     diagnostics.some(({ rule, severity }) => severity === 'error' || rule === NOT_RENDERED)
   )
     return undefined;

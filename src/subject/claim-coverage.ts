@@ -21,6 +21,8 @@ export interface WrittenClaim {
   readonly size?: string;
   readonly coverage: 'whole' | 'part' | 'none';
   readonly declared?: Declaration;
+  /** The PVC and its template, as far as they are among the files. */
+  readonly objects: readonly Pick<WrittenObject, 'raw'>[];
 }
 
 export type Declaration = 'disposable' | 'backed up elsewhere';
@@ -39,7 +41,7 @@ const regionOf = ({ name, subPath = '' }: VolumeMount, below = ''): Region => ({
 export const isInRegions = ({ volume, path }: Region, regions: readonly Region[]): boolean =>
   regions.some((each) => each.volume === volume && isWithin(path, each.path));
 
-/** A snapshot stands for the whole mount that has its `dataPath`. */
+/** A snapshot stands for all files in its `dataPath`, except those of other mounts. */
 export function backedUpRegions({ container, dataPath, immutablePaths, runner }: Sidecar): Region[] {
   const mounts = container.volumeMounts ?? [];
   const ofSnapshot = dataPath !== undefined && runner ? mountWith(mounts, FILES_FOLDER + dataPath) : undefined;
@@ -49,7 +51,8 @@ export function backedUpRegions({ container, dataPath, immutablePaths, runner }:
     const inner = mounts.filter(({ mountPath }) => isWithin(mountPath, path)).map((mount) => regionOf(mount));
     return holder ? [regionOf(holder, path.slice(holder.mountPath.length)), ...inner] : inner;
   });
-  return [...(ofSnapshot ? [regionOf(ofSnapshot)] : []), ...ofFiles];
+  const below = (FILES_FOLDER + dataPath).slice(ofSnapshot?.mountPath.length);
+  return [...(ofSnapshot ? [regionOf(ofSnapshot, below)] : []), ...ofFiles];
 }
 
 const namespaces = ofKind('v1 Namespace');
@@ -64,11 +67,10 @@ export function declarationOf(
   volumes: readonly string[] = [],
 ): Declaration | undefined {
   const all = [...objects, namespaces(manifests).find(({ name }) => name === namespace)];
-  const isDeclared = (key: string): boolean =>
-    all.some((object) => {
-      const value = annotationOf(object?.raw, key) ?? '';
-      return value === 'true' || value.split(',').some((name) => volumes.includes(name.trim()));
-    });
+  const isDeclared = (key: string): boolean => {
+    const values = all.flatMap((object) => annotationOf(object?.raw, key)?.split(',') ?? []).map((each) => each.trim());
+    return !values.includes('false') && values.some((value) => value === 'true' || volumes.includes(value));
+  };
   if (isDeclared(BACKED_UP_ANNOTATION)) return 'backed up elsewhere';
   return isDeclared(DISPOSABLE_ANNOTATION) ? 'disposable' : undefined;
 }
@@ -104,6 +106,7 @@ export function writtenClaims(workload: WrittenObject, manifests: Manifests): Wr
     return [
       {
         ...claim,
+        objects: objects.filter((each) => each !== undefined),
         size: objects[0] && requestedSize(objects[0].raw),
         coverage: isTouched ? (isWhole ? 'whole' : 'part') : 'none',
         declared: declarationOf([workload, ...objects], namespace, manifests, [claim.volume, claim.name]),

@@ -154,9 +154,16 @@ export function blockToApiServer(pod: PodTemplate, manifests: Manifests): Block 
 
 /** For an address that is not known: a block if the pod reaches nothing but DNS and the servers. */
 export function blockToOthers(pod: PodTemplate, servers: PodTemplate, manifests: Manifests): Block | undefined {
-  const isOnlyDns = ({ ports }: Rule) =>
-    ports.length > 0 && ports.every(({ port }) => port !== undefined && DNS_PORTS.includes(port));
   const isOther = ({ podSelector = {} }: NetworkPolicyPeer) =>
     selects(podSelector, {}) || !selects(podSelector, servers.labels);
   return findBlock(pod, 'egress', manifests, (rule) => !isOnlyDns(rule) && hasPeer(rule, isOther));
 }
+
+/** The policies that leave a pod no address outside of the cluster. */
+export function blockToOutside(pod: PodTemplate, manifests: Manifests): Block | undefined {
+  const isAddress = ({ ipBlock }: NetworkPolicyPeer) => ipBlock !== undefined;
+  return findBlock(pod, 'egress', manifests, (rule) => !isOnlyDns(rule) && hasPeer(rule, isAddress));
+}
+
+const isOnlyDns = ({ ports }: Rule): boolean =>
+  ports.length > 0 && ports.every(({ port }) => port !== undefined && DNS_PORTS.includes(port));

@@ -19,6 +19,7 @@ const COMMANDS: { readonly [program: string]: readonly string[] } = {
   'HAProxy': ['haproxy', '-v'],
   'BusyBox': ['busybox'],
   'rclone': ['rclone', 'version'],
+  'restic': ['restic', 'version'],
   'natscli': ['nats', '--version'],
   'opentelemetry-javaagent': ['unzip', '-p', '/javaagent.jar', 'META-INF/MANIFEST.MF'],
 };

@@ -78,12 +78,6 @@ const backUp = async (): Promise<string> => {
   return `${status} ${/Refused \((\S+)\)/.exec(stdout + stderr)?.[1] ?? (status ? stdout + stderr : '')}`.trim();
 };
 const inVolume = (name: string): string => join(cluster.claim('data'), name);
-const promiseNow = async (): Promise<string> => {
-  const { sets, workloads } = diagnosisOfText(await liveObjects(cluster));
-  return [...sets, ...workloads]
-    .flatMap(({ promises = [] }: any) => promises.map(({ verdict }: any) => verdict))
-    .join();
-};
 
 async function startAnew(from?: FromBackupsOptions): Promise<void> {
   await namespaces.remove(cluster);
@@ -143,7 +137,11 @@ test('backups that are killed at random moments stop no server, and the next one
 
 test('after the loss of the namespace, another namespace has each row and file up to the recovery point', async () => {
   cluster.kubectl(['patch', 'cronjob', 'notes-backup', '--patch={"spec":{"suspend":false}}']);
-  await cluster.until('diagnose says that the recovery point holds', async () => (await promiseNow()) === 'holds');
+  const hasEnded = ({ hasEnded: ended }: Pod): boolean => ended;
+  await cluster.until('a scheduled backup has ended', () => cluster.podsNamed('notes-backup-').some(hasEnded));
+  // The store of the test is in the cluster, so the line itself is undecided.
+  const promises = diagnosisOfText(await liveObjects(cluster)).workloads.flatMap((each) => each.promises ?? []);
+  expect(promises).toMatchObject([{ verdict: 'unknown', why: expect.stringMatching(/notes-backup is \d+ /) }]);
   await pause(60 * Math.random());
   written = [
     ...server()

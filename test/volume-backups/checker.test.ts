@@ -1,5 +1,6 @@
 /** Goal: `prove`, `plan` and `diagnose` know the backups of volumes, and say no more than the manifests show. */
 import { COMMAND, find, notes, OWN, podOf, SAME, search, UPLOADS, yaml } from './programs';
+import { nothingToProve } from '../../src/input';
 import { prove } from '../../src/prove';
 import { planText } from '../../src/report/plan/text';
 import { text } from '../../src/report/prove/text';
@@ -21,6 +22,11 @@ function edited(objects: any[], kind: string, name: string, edit: (object: any) 
   edit(find(objects, kind, name));
   return objects;
 }
+
+const patched = (kind: string, edit: (pod: any) => unknown) => () =>
+  edited(notes(), kind, kind === 'CronJob' ? 'notes-backup' : 'notes', ({ spec }) =>
+    edit((spec.jobTemplate?.spec ?? spec).template.spec),
+  );
 
 const policy = (spec: object) => ({
   apiVersion: 'networking.k8s.io/v1',
@@ -84,6 +90,58 @@ describe('the recovery point', () => {
       1,
       'only 3 of 5 members',
     ],
+    ['with a snapshot of a part', () => notes({ [UPLOADS]: "dataPath: '/data/db'," }), 3, 'only a part'],
+    [
+      'with an autoscaler',
+      () => [
+        ...search(OWN, '', stating()),
+        {
+          apiVersion: 'autoscaling/v2',
+          kind: 'HorizontalPodAutoscaler',
+          metadata: { name: 'search', namespace: 'shop' },
+          spec: {
+            scaleTargetRef: { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'search' },
+            minReplicas: 3,
+            maxReplicas: 5,
+          },
+        },
+      ],
+      1,
+      'only 3 of 5 members',
+    ],
+    ['without the shell', patched('Deployment', (pod) => delete pod.initContainers), 3, 'lack the init container'],
+    [
+      'with a subPath of the server',
+      patched('Deployment', (pod) => (pod.containers[0].volumeMounts[0].subPath = 'x')),
+      3,
+      'not mount the same directory at /data',
+    ],
+    [
+      'with a read-only mount',
+      patched('Deployment', (pod) => (pod.containers[2].volumeMounts[0].readOnly = true)),
+      3,
+      'cannot write the history',
+    ],
+    [
+      'without the key',
+      patched('Deployment', (pod) => pod.containers[2].volumeMounts.pop()),
+      3,
+      'has no volume at /etc/bucket-',
+    ],
+    ['with the DNS of the node', patched('CronJob', (pod) => (pod.dnsPolicy = 'Default')), 3, 'DNS of the cluster'],
+    ['with a deadline', patched('CronJob', (pod) => (pod.activeDeadlineSeconds = 1)), 3, 'stopped within a minute'],
+    [
+      'with other ordinals',
+      () => edited(search(OWN, '', stating()), 'StatefulSet', 'search', ({ spec }) => (spec.ordinals = { start: 5 })),
+      3,
+      'the ordinals begin at 5',
+    ],
+    [
+      'behind a policy that keeps the pods in the cluster',
+      () => [...notes(), policy({ policyTypes: ['Egress'], egress: [{ to: [{ namespaceSelector: {} }] }] })],
+      1,
+      'from the bucket',
+    ],
     ['of a Deployment', () => notes(), 0, 'Deployment notes loses at most 2 hours'],
     [
       'of a Deployment with daily backups',
@@ -146,6 +204,18 @@ describe('the PVCs without a backup', () => {
     NOTES.replace('kind: Deployment\nmetadata: {', `$& annotations: { cdk8s-stateful/${key}: "${value}" },`);
   const beside = (apiVersion: string, kind: string, spec: object): string =>
     `${NOTES}---\n${yaml([{ apiVersion, kind, metadata: { name: 'x' }, spec }])}`;
+  const ofClaim = (manifests: string, metadata: string): string =>
+    manifests.replace('kind: PersistentVolumeClaim\nmetadata: {', `$& ${metadata},`);
+  const cronJob = (script: string, subPath?: string) => (): string => {
+    const volumeMounts = [{ name: 'data', mountPath: '/data', subPath, readOnly: true }];
+    const containers = [{ name: 'copy', image: 'restic/restic:0.20.0', command: ['sh', '-c', script], volumeMounts }];
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'notes' } }];
+    const template = { spec: { restartPolicy: 'Never', containers, volumes } };
+    return beside('batch/v1', 'CronJob', { schedule: '@daily', jobTemplate: { spec: { template } } });
+  };
+  const velero = (template: object): string => beside('velero.io/v1', 'Schedule', { template });
+  const k8up = (more: object = {}): string =>
+    beside('k8up.io/v1', 'Schedule', { backup: { schedule: '@daily', ...more } });
   const database = (more: string): string =>
     yaml(
       synthesized(
@@ -172,7 +242,31 @@ describe('the PVCs without a backup', () => {
       () => beside('velero.io/v1', 'Schedule', { template: { snapshotVolumes: false } }),
       LINE,
     ],
-    ['K8up', () => beside('k8up.io/v1', 'Schedule', { backup: { schedule: '@daily' } }), []],
+    ['excluded from Velero', () => ofClaim(velero({}), 'labels: { velero.io/exclude-from-backup: "true" }'), LINE],
+    ['Velero with a pattern', () => velero({ excludedNamespaces: ['de*'] }), LINE],
+    ['Velero with a filter', () => velero({ excludedNamespaceScopedResources: ['*'] }), LINE],
+    ['K8up', k8up, []],
+    ['excluded from K8up', () => ofClaim(k8up(), 'annotations: { k8up.io/backup: "false" }'), LINE],
+    ['K8up with a selector', () => k8up({ labelSelectors: [{ matchLabels: { a: 'b' } }] }), LINE],
+    ['restic', cronJob('restic unlock && restic backup /data'), []],
+    ['restic for a subPath', cronJob('restic backup /data', 'logs'), LINE],
+    ...[
+      'restore latest --target /data',
+      'backup --dry-run /data',
+      'backup /data/config',
+      '-r /data/repo backup /data',
+      'check # restic backup /data',
+    ].map((words): [string, () => string, string[]] => [`restic ${words}`, cronJob(`restic ${words}`), LINE]),
+    [
+      'not disposable after all',
+      () => ofClaim(annotated('disposable', 'true'), 'annotations: { cdk8s-stateful/disposable: "false" }'),
+      LINE,
+    ],
+    [
+      'disposable for one of two workloads',
+      () => `${annotated('disposable', 'true')}---\n${DEPLOYMENT.replace('{ name: notes', '{ name: web')}`,
+      ['notes 5Gi Deployment web'],
+    ],
     [
       'VolSync',
       () =>
@@ -215,6 +309,20 @@ describe('plan', () => {
       () => edited(plain(), 'CronJob', 'notes-backup', ({ spec }) => (spec.suspend = true)),
       1,
       /no later write/,
+    ],
+    [
+      'the removal of the Service',
+      plain,
+      () => without(plain(), 'Service', 'notes-backup'),
+      1,
+      /finds the pods through/,
+    ],
+    [
+      'a smaller dataPath',
+      plain,
+      () => plain({ [UPLOADS]: `${UPLOADS} dataPath: '/data/db',` }),
+      1,
+      /the backups of the volume/,
     ],
     ['a stop of the workload', plain, () => plain({ 'replicas: 1': 'replicas: 0' }), 0, /^(?!.*no later write)/],
     ['a dropped path', plain, () => plain({ [UPLOADS]: '' }), 1, /a path of immutablePaths/],
@@ -271,6 +379,18 @@ describe('plan', () => {
     expect(flat(planText(result))).toMatch(words);
     expect(result.exitCode).toBe(exitCode);
   });
+});
+
+test('a Deployment with a guarantee is something to prove', () => {
+  expect(nothingToProve(read(yaml(notes())))).toBeUndefined();
+});
+
+test('diagnose knows that the CronJob is gone', () => {
+  const live = without(notes(), 'CronJob', 'notes-backup').map((each, index) => ({
+    ...each,
+    metadata: { ...each.metadata, uid: `u${index}`, creationTimestamp: NOW },
+  }));
+  expect(diagnosisOf(live).workloads.flatMap(({ promises = [] }) => promises)).toMatchObject([{ verdict: 'broken' }]);
 });
 
 test.each([

@@ -204,7 +204,19 @@ describe('shards with two PVCs, one within the other', () => {
         `echo ${ordinal} > '-own *'; echo cold ${ordinal} > cold/files/.hidden; ln -s nowhere link; mkdir sealed; echo $$ > sealed/file; chmod 400 sealed/file; chmod 500 sealed`,
       );
     }
+    // Neither a member from before a scale-down nor one of another namespace may reach the further ordinal.
+    const [{ hostname }] = await listSnapshots(cluster, 'shards-1');
+    await restic(
+      cluster,
+      'shards-1',
+      `backup --exclude=lost+found --host=${hostname.replace(/\d+$/, '2')} --tag=history=old --tag=members=3 /files/data`,
+    );
     await backUp('shards');
+    await restic(
+      cluster,
+      'shards-1',
+      'backup --exclude=lost+found --host=staging/shards-2 --tag=history=other --tag=members=3 /files/data',
+    );
     contents = [await contentsOf(1), await contentsOf(2)];
     expect(contents[0]).not.toBe(contents[1]);
     await startAnew(program(3, true));

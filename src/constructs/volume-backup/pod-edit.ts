@@ -73,7 +73,11 @@ export function addRestoreContainer(object: ApiObject, json: any, server: Server
     name: names.RESTORE_CONTAINER,
     command: ['sh', '-c', script(names.VOLUME_SCRIPTS.restore, { ...FOLDERS, snapshot_folder: names.SNAPSHOT_FOLDER })],
     repository: { bucket, name, encryptionSecretName },
-    variables: { FROM_NAMESPACE: namespace, UNTIL: time, SAME_DATA: members === MemberData.SAME ? 'yes' : undefined },
+    variables: {
+      FROM_NAMESPACE: namespace,
+      UNTIL: time,
+      MEMBER_DATA: members && (members === MemberData.SAME ? 'same' : 'own'),
+    },
     references: [settings ? { name: 'REPLICAS', valueFrom: { configMapKeyRef } } : { name: 'REPLICAS', value: '1' }],
     resources,
   });

@@ -98,7 +98,7 @@ import { type Consequence, HEADLINES } from '../report';
 import { contendedClaim } from './claims/contended-claim';
 import { configuration, newNeeds, podSecurity, syncOrder } from './pods/dependencies';
 import type { SetChange } from '../changes/set-change';
-import { deployedRecoveryPoints, volumeBackups, volumeCronJob } from './lifecycle/volume-backups';
+import { deployedRecoveryPoints, volumeBackups, volumeCronJob, volumeService } from './lifecycle/volume-backups';
 
 /**
  * These judge the request itself. If it is refused, the other rules describe the time after the steps that replace it.
@@ -167,6 +167,7 @@ const RULES: readonly Rule[] = [
   objectRule(stoppedBackups),
   volumeBackups,
   objectRule(volumeCronJob),
+  objectRule(volumeService),
   lostWatch,
   waitingCommits,
 

@@ -3,9 +3,11 @@ import { acrossChange, idleJobs, lateStart, timeForDump } from './backups';
 import { ADD_BACKUPS, against, assumed, type Finding, read, unknown } from './fact';
 import type { NamedFinding } from '.';
 import { ofBucketAt } from './store';
+import { volumeWiring } from './volume-wiring';
 import { typed } from '../../manifest/api/typed';
 import { nearby } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
+import { scales } from '../../manifest/scale-target';
 import { serviceSelects } from '../../manifest/selector';
 import { durationText, type Stated } from '../../manifest/stated';
 import { ALL_MEMBERS, BACKUP_PORT, BACKUPS_OF_LABEL } from '../../manifest/volume-backups';
@@ -16,7 +18,14 @@ import { valueOf } from '../../subject/dumps';
 import { withoutHelpers } from '../../subject/helper-containers';
 import { readTemplate } from '../../subject/pod-groups';
 import { type Pods, workloadPods } from '../../subject/pods';
-import { type Block, blockBetween, blockToDns, blockToOthers, canBlockTraffic } from '../../subject/traffic';
+import {
+  type Block,
+  blockBetween,
+  blockToDns,
+  blockToOthers,
+  blockToOutside,
+  canBlockTraffic,
+} from '../../subject/traffic';
 import { readSidecar, type ResticJob, resticJobOf, type Sidecar } from '../../subject/volume-backups';
 import type { FactName } from '../evidence';
 import { whyChanging } from '../losses/changing-files';
@@ -78,15 +87,17 @@ function ofCopies(question: VolumeQuestion, sidecar: Sidecar, job: ResticJob | u
   const { dataPath, immutablePaths } = sidecar;
   const changing = whyChanging(sidecar, subject, manifests);
   const hasMembers = subject.claims.length > 0 && job !== undefined;
-  const isShort = hasMembers && job.members !== ALL_MEMBERS && !(Number(job.members) >= subject.replicas);
+  const scaled = nearby(manifests, subject.namespace).autoscalers.filter((each) => scales(each, subject.manifest));
+  const replicas = Math.max(subject.replicas, ...scaled.map(({ object }) => object.spec.maxReplicas));
+  const isShort = hasMembers && job.members !== ALL_MEMBERS && !(Number(job.members) >= replicas);
   return [
     ...(changing ? [unknown(changing, 'write a command with which the server itself writes a snapshot')] : []),
     ...(isShort
       ? [
           lacking(
             question,
-            `${job.pods.title} backs up only ${job.members} of ${subject.replicas} members`,
-            'write the same replicas in the program',
+            `${job.pods.title} backs up only ${job.members} of ${replicas} members`,
+            scaled.length > 0 ? 'remove the autoscaler' : 'write the same replicas in the program',
             [job.pods.written],
           ),
         ]
@@ -110,13 +121,14 @@ function ofRoute({ subject, manifests }: VolumeQuestion, { container, pods }: Re
   if (!canBlockTraffic(manifests)) return [];
   const blocked = (block: Block | undefined, way: string, advice: string): Finding[] =>
     block ? [against(`no backup is taken, because a NetworkPolicy keeps ${way}`, advice, block.policies)] : [];
+  const isInCloud = endpointOf(readSidecar(subject.manifest.raw)!) === undefined;
   const admit = `allow the pods with the label ${BACKUPS_OF_LABEL} to reach the pods at the port ${BACKUP_PORT}`;
   return [
     ...blocked(blockBetween(pods, servers, [BACKUP_PORT], manifests), `${pods.title} from the pods`, admit),
     ...[pods, servers].flatMap((each) => [
       ...blocked(blockToDns(each, manifests), `${each.title} from DNS`, 'allow its pods to reach DNS'),
       ...blocked(
-        blockToOthers(each, servers, manifests),
+        isInCloud ? blockToOutside(each, manifests) : blockToOthers(each, servers, manifests),
         `${each.title} from the bucket`,
         'allow its pods to reach the bucket',
       ),
@@ -198,6 +210,6 @@ export function volumeFacts(question: VolumeQuestion): NamedFinding[] {
         ? ofBucketAt(question, endpointOf(sidecar), sidecar.encryption)
         : [unknown('the repository of restic is in no bucket', 'write backups: Backups.toBucket(bucket, options)')],
     ),
-    ...named('backups', ofSchedule(question, job)),
+    ...named('backups', [...volumeWiring(subject, sidecar, job), ...ofSchedule(question, job)]),
   ];
 }

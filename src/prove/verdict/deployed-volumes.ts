@@ -5,7 +5,13 @@ import type { Kubernetes } from '../../environment/kubernetes';
 import { GUARANTEES_ANNOTATION } from '../../manifest/annotations';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { annotationOf } from '../../manifest/metadata';
-import { kindAndName, type Manifests, mayMention, type WrittenObject } from '../../manifest/objects';
+import {
+  kindAndName,
+  type Manifests,
+  mayMention,
+  type WrittenManifests,
+  type WrittenObject,
+} from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
 import { MOST_STATED_LINES, type Stated, statedBy, statedText } from '../../manifest/stated';
 import { workloadPods } from '../../subject/pods';
@@ -16,7 +22,7 @@ import { answerOf, assumptionsIn, type DirectAnswer } from '../outages/answer';
 export const RECOVERY_POINT = 'stated/loses-at-most';
 
 /** Kustomize's commonAnnotations copies the guarantees of a StatefulSet to each Deployment. */
-export function statesRecoveryPoint(object: WrittenObject, { statefulSets }: Manifests): boolean {
+export function statesRecoveryPoint(object: WrittenObject, { statefulSets }: WrittenManifests): boolean {
   if (!isKind(object, 'Deployment') || !mayMention(object, /guarantees/)) return false;
   const annotation = annotationOf(object.raw, GUARANTEES_ANNOTATION);
   if (annotation === undefined) return false;

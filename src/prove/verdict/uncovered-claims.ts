@@ -57,10 +57,12 @@ export function uncoveredClaims(manifests: Manifests, subjects: readonly Subject
     return writtenClaims(workload, manifests).map((claim) => {
       const names = namesOf(claim, subject);
       const isCovered =
-        claim.declared !== undefined ||
+        claim.declared === 'backed up elsewhere' ||
         (isTaken && claim.coverage === 'whole') ||
         isOfDatabase(claim, subject, manifests) ||
-        names.every((name) => isCoveredByTool(name, namespace, manifests));
+        names.every((name) =>
+          isCoveredByTool({ name, namespace, objects: [...claim.objects, workload], isMounted: true }, manifests),
+        );
       const last = claim.isTemplate && subject!.replicas > 1 ? ` to ${subject!.start + subject!.replicas - 1}` : '';
       const entry: UncoveredClaim = {
         claim: names[0] + last,
@@ -69,7 +71,7 @@ export function uncoveredClaims(manifests: Manifests, subjects: readonly Subject
         workload: kindAndName(workload),
         ...(isTaken && claim.coverage === 'part' && { isPartlyCovered: true }),
       };
-      return { key: `${namespace}/${claim.name}`, isCovered, entry };
+      return { key: `${namespace}/${claim.name}`, isCovered, isNeeded: claim.declared !== 'disposable', entry };
     });
   });
   const byClaim = Map.groupBy(uses, ({ key }) => key);
@@ -84,11 +86,13 @@ export function uncoveredClaims(manifests: Manifests, subjects: readonly Subject
     return (
       !isUsed &&
       declarationOf([claim], namespace, manifests) === undefined &&
-      !isCoveredByTool(name, namespace, manifests)
+      !isCoveredByTool({ name, namespace, objects: [claim], isMounted: false }, manifests)
     );
   });
   return [
-    ...[...byClaim.values()].filter((all) => !all.some(({ isCovered }) => isCovered)).map(([{ entry }]) => entry),
+    ...[...byClaim.values()]
+      .filter((all) => !all.some(({ isCovered }) => isCovered))
+      .flatMap((all) => all.find(({ isNeeded }) => isNeeded)?.entry ?? []),
     ...idle.map(({ name, namespace, raw }) => ({ claim: name, namespace, size: requestedSize(raw) })),
   ];
 }

@@ -10,6 +10,7 @@ import { declaredReplicas, isWorkload } from '../../../manifest/workloads';
 import { neverRuns } from '../../../prove/losses/backups';
 import { deployedAnswers, findingAbout } from '../../../prove/verdict/deployed-volumes';
 import { backedUpRegions, isInRegions } from '../../../subject/claim-coverage';
+import { valueOf } from '../../../subject/dumps';
 import { readResticJob, readRestore, readSidecar, resticJobOf, type Sidecar } from '../../../subject/volume-backups';
 import { isDisposable } from '../../changes/disposable';
 import type { ObjectChange } from '../../changes/object-change';
@@ -113,6 +114,15 @@ export function volumeCronJob({ applied, surroundings }: ObjectChange): Conseque
   return warning('volume-backups', [
     detail('expires', `the next backup deletes the backups that ${notNeededFor(Number(next!.retention))}`),
   ]);
+}
+
+export function volumeService({ applied: { before, after }, surroundings }: ObjectChange): Consequence | undefined {
+  if (after !== undefined || before === undefined || !isKind(before, 'Service')) return undefined;
+  const asks = nearby(afterPruning(surroundings), before.namespace)
+    .others.flatMap((object) => readResticJob(object) ?? [])
+    .find(({ container }) => valueOf(container, 'SERVICE') === before.name);
+  const why = `its backups, because ${asks?.pods.title} finds the pods through this Service`;
+  return asks && breaks('protection', [detail('loses', why)]);
 }
 
 export function deployedRecoveryPoints({
