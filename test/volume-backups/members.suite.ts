@@ -179,7 +179,7 @@ describe('shards with two PVCs, one within the other', () => {
       return restic(
         cluster,
         'shards-1',
-        `backup --exclude=lost+found --time='${time}' --host=${hostname} --tag=${history} --tag=members=2 --tag=day-${days} /files/data`,
+        `backup --exclude=lost+found --exclude='.cdk8s-*' --time='${time}' --host=${hostname} --tag=${history} --tag=members=2 --tag=day-${days} /files/data`,
       );
     };
     await restic(cluster, 'shards-1', `forget --host=${hostname} --unsafe-allow-remove-all`);
