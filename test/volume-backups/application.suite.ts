@@ -137,8 +137,7 @@ test('backups that are killed at random moments stop no server, and the next one
 
 test('after the loss of the namespace, another namespace has each row and file up to the recovery point', async () => {
   cluster.kubectl(['patch', 'cronjob', 'notes-backup', '--patch={"spec":{"suspend":false}}']);
-  const hasEnded = ({ hasEnded: ended }: Pod): boolean => ended;
-  await cluster.until('a scheduled backup has ended', () => cluster.podsNamed('notes-backup-').some(hasEnded));
+  await cluster.type("kubectl wait cronjob/notes-backup '--for=jsonpath={.status.lastSuccessfulTime}' --timeout=3m");
   // The store of the test is in the cluster, so the line itself is undecided.
   const promises = diagnosisOfText(await liveObjects(cluster)).workloads.flatMap((each) => each.promises ?? []);
   expect(promises).toMatchObject([{ verdict: 'unknown', why: expect.stringMatching(/notes-backup is \d+ /) }]);

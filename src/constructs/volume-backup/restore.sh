@@ -21,7 +21,7 @@ entries() { find "$1" -mindepth 1 -maxdepth 1 -name "$2"; }
 has_data() {
   if grep -q -s '^restored-' "$files_folder$1/$marker-history"; then return 0; fi
   set -- "$files_folder$1" -mindepth 1 '(' -name lost+found -o -name "$marker-*"
-  for each in $ROOTS; do set -- "$@" -o -path "$files_folder$each"; done
+  for other in $ROOTS; do set -- "$@" -o -path "$files_folder$other"; done
   # A directory that cannot be read may have data.
   [ -n "$(find "$@" ')' -prune -o ! -type d -print 2>&1 | head -n 1)" ]
 }
