@@ -27,6 +27,7 @@ export type {
   ImportOptions,
   InitialDataOptions,
 } from './constructs/bucket/initial-data';
+export * from './constructs/model/options/source';
 export * from './constructs/model/options/zones';
 export * from './constructs/model/stateful-database-props';
 

@@ -94,6 +94,13 @@ const AREAS: readonly Area[] = [
     files: ['volume-backups/*'],
   },
   {
+    area: '[followers](../how-to/follow-and-take-over.md)',
+    tested:
+      'under writes, between namespaces: a database and a bucket as the source, both kinds of takeover, and the way back',
+    untested: 'a second cluster, a pooler or logical slots across a takeover, a follower of a follower',
+    files: ['followers/*'],
+  },
+  {
     area: '[runbooks](../how-to/recover-a-database.md)',
     tested: 'PostgreSQL, from the production example',
     untested: '',

@@ -44,6 +44,7 @@ import { withDeletedSet } from './workloads/deleted-set';
 import { workloadDiagnosis } from './workloads/diagnosis';
 import { withHeldDrain } from './workloads/drain';
 import { withWaitingFirstPod } from './workloads/first-pod';
+import { withFollower } from './workloads/follower';
 import { withLonePrimary } from './workloads/lone-primary';
 import { withMissingRights } from './workloads/missing-rights';
 import { withMissingServices } from './workloads/missing-services';
@@ -206,6 +207,7 @@ const AMENDMENTS: readonly Amendment[] = [
   withMissingServices,
   withAvailability,
   withLonePrimary,
+  withFollower,
   withSmallClaims,
   withRuleFindings,
   withUrgentUpdate,

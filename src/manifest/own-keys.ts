@@ -1,5 +1,6 @@
 /** The labels and annotations whose keys begin with the name of this package. */
 import * as annotations from './annotations';
+import { FOLLOWING_ANNOTATION, FOLLOWS_ANNOTATION } from './follows';
 import * as guards from './guards/names';
 import { type Json, type JsonObject, objectOrEmpty } from './json';
 
@@ -40,6 +41,8 @@ const OF_CONSTRUCTS =
 const KNOWN = new Set<unknown>([
   ...Object.values(annotations),
   ...Object.values(guards),
+  FOLLOWS_ANNOTATION,
+  FOLLOWING_ANNOTATION,
   ...OF_CONSTRUCTS.split(' ').map((name) => `cdk8s-stateful/${name}`),
 ]);
 

@@ -156,6 +156,7 @@ export const PLAN_RULES = [
   'losses',
   'protection',
   'volume-backups',
+  'follows',
   'guards',
   'protected',
   'stated',

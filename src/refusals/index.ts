@@ -1,6 +1,7 @@
 import { ACCOUNT_REFUSALS } from './accounts';
 import { BACKUP_REFUSALS } from './backups';
 import { CONTINUOUS_REFUSALS } from './continuous';
+import { FOLLOWER_REFUSALS } from './followers';
 import { GROWTH_REFUSALS } from './growth';
 import { IMPORT_REFUSALS } from './imports';
 import { OTHER_DATA_REFUSALS } from './other-data';
@@ -19,6 +20,7 @@ export const REFUSALS: readonly Refusal[] = [
   ...BACKUP_REFUSALS,
   ...IMPORT_REFUSALS,
   ...CONTINUOUS_REFUSALS,
+  ...FOLLOWER_REFUSALS,
   ...GROWTH_REFUSALS,
   ...VOLUME_BACKUP_REFUSALS,
 ];

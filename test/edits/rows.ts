@@ -44,7 +44,9 @@ const keys = (prefix: string) =>
   Object.fromEntries(['tls.crt', 'tls.key', 'ca.crt'].map((file) => [file, prefix + file]));
 
 /** `engine` has the rows of its options. */
-export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps, 'engine'>]-?: Row } = {
+export const PROPERTIES: {
+  readonly [Name in Exclude<keyof StatefulDatabaseProps, 'engine' | 'follows' | 'takeover'>]-?: Row;
+} = {
   name: { values: ['db', 'other'], isRequired: true },
   // Without the property, there are three: so servers are added, and removed.
   replicas: { values: [5] },

@@ -3,8 +3,18 @@ import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { expectFiring, type Series } from './shared/promtool';
 import { backupClaim } from './shared/synthesized';
 import { ALERT_SESSION } from '../../src/constructs/engines/postgresql/continuous/continuous-backups';
+import { BEHIND_SESSION, STOPPED_SESSION } from '../../src/constructs/engines/postgresql/follower/follower-scripts';
 import { SECTIONS } from '../../src/constructs/alerts/runbook';
-import { Backups, Bucket, Credentials, type DatabaseEngine, Engine, InitialData, StatefulDatabase } from '../../src';
+import {
+  Backups,
+  Bucket,
+  Credentials,
+  type DatabaseEngine,
+  Engine,
+  InitialData,
+  Source,
+  StatefulDatabase,
+} from '../../src';
 
 const claim = backupClaim();
 const existing = { credentials: Credentials.fromSecretName('passwords') };
@@ -383,9 +393,36 @@ describe.each(METRICS)('the metrics of %s', (title, engine, samples) => {
   });
 });
 
+const OF_FOLLOWER: [string, string[]][] = [
+  ['psql', []],
+  [STOPPED_SESSION, ['DatabaseNotFollowing']],
+  [BEHIND_SESSION, ['DatabaseFollowerBehind']],
+];
+
+test.each(OF_FOLLOWER)('a follower without a primary, and with the session %s, fires %s', (session, firing) => {
+  const follower = new StatefulDatabase(new Chart(Testing.app(), 'shop', { namespace: 'shop' }), 'orders', {
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 2,
+    storage: Size.gibibytes(10),
+    metrics: true,
+    metricsClients: [],
+    follows: Source.backups(Bucket.s3({ name: 'backups', secretName: 'store' })),
+  });
+  const server = 'namespace="shop", pod="orders-0", service="orders-metrics"';
+  const series = {
+    [`kube_statefulset_replicas${SET}`]: 2,
+    [READY]: 2,
+    [`up{${server}}`]: 1,
+    [`pg_replication_is_replica{${server}}`]: 1,
+    [`pg_stat_activity_count{${server}, application_name="${session}"}`]: 1,
+  };
+  expectFiring(follower.addAlerts().toJson().spec, series, firing, 20);
+});
+
 test('each alert fires in one of these tests', () => {
   const fired = [
     ...[...FAULTS, ...PRODUCTION_FAULTS].flatMap(([, , firing]) => firing),
+    ...OF_FOLLOWER.flatMap(([, firing]) => firing),
     ...METRICS.flatMap(([, , samples]) => samples.map(([, , , alert]) => alert)),
   ];
   expect(SECTIONS.flatMap(({ alerts }) => alerts).filter((alert) => !fired.includes(alert))).toEqual([]);

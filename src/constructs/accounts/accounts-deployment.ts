@@ -97,12 +97,12 @@ export class AccountsDeployment extends kplus.AbstractPod {
   public checkLogins(support: AccountSupport | undefined): void {
     const [copier] = this.containers;
     if (this.has(CHECK)) return;
-    if (!support) {
+    this.filesOfEngine = support?.files;
+    if (!support || this.accounts.followsBucket) {
       copier.env.addVariable('UNCHECKED', kplus.EnvValue.fromValue('yes'));
       return;
     }
     const { command, environment, image = this.serverImage, mounts } = support.check;
-    this.filesOfEngine = support.files;
     const readiness = kplus.Probe.fromCommand(['sh', '-c', script('shared/logins-ready.sh')], {
       periodSeconds: Duration.seconds(10),
       timeoutSeconds: Duration.seconds(10),
@@ -117,7 +117,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
    * @param authority gives the CA certificate, if the copy needs it. A later pooler changes it
    */
   public shareLogin(secretName: string, workload: ApiObject, authority: () => SecretKey | undefined): string {
-    if (!this.has(SHARE)) this.addSharer(authority);
+    if (!this.has(SHARE)) this.addSharer();
+    if (authority() && !this.node.tryFindChild('SharedAuthority')) this.shareAuthority(authority);
     return this.accounts.sharedLogins.add({ ...this.ownMetadata, account: this.accountName }, secretName, workload);
   }
 
@@ -132,27 +133,25 @@ export class AccountsDeployment extends kplus.AbstractPod {
     return this.containers.some(({ name }) => name === container);
   }
 
-  private addSharer(authority: () => SecretKey | undefined): void {
+  private addSharer(): void {
     const { accounts, props } = this;
-    const variables: { [name: string]: string } = {
-      LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
-    };
-    const volumeMounts = [this.token];
-    if (authority()) {
-      const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => {
-        const { secretName: name, key } = authority()!;
-        return [{ secret: { name, items: [{ key, path: 'ca.crt' }] } }];
-      });
-      volumeMounts.push({ path: CA_FOLDER, volume, readOnly: true });
-      variables.CA_FILE = `${CA_FOLDER}/ca.crt`;
-    }
     this.add({
       name: SHARE,
       image: props.accounts?.image ?? HELPERS.curl.image,
       command: ['sh', '-c', script('shared/share-logins.sh', { token_folder: DEFAULT_TOKEN_FOLDER })],
-      envVariables: values(variables),
-      volumeMounts,
+      envVariables: values({ LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)) }),
+      volumeMounts: [this.token],
     });
+  }
+
+  private shareAuthority(authority: () => SecretKey | undefined): void {
+    const sharer = this.containers.find(({ name }) => name === SHARE)!;
+    const volume = projectedVolume(this, 'SharedAuthority', 'shared-authority', () => {
+      const { secretName: name, key } = authority()!;
+      return [{ secret: { name, items: [{ key, path: 'ca.crt' }] } }];
+    });
+    sharer.mount(CA_FOLDER, volume, { readOnly: true });
+    sharer.env.addVariable('CA_FILE', kplus.EnvValue.fromValue(`${CA_FOLDER}/ca.crt`));
   }
 
   private addCopier(): void {
@@ -227,6 +226,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     written.push(...(this.issuer?.secretNames ?? []));
     if (hasPooler) written.push(poolerSecretName(setName));
     const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
+    if (this.accounts.followedSecret) read.push(this.accounts.followedSecret);
     for (const { name } of connections.secrets) {
       if ([...written, ...read, credentials?.secretName].includes(name)) {
         const why = 'the database has another Secret of this name, whose password would be replaced';

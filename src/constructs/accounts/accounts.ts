@@ -28,6 +28,7 @@ import { DatabaseRequest } from '../model/contract/request-and-tasks';
 import { ACCOUNTS_ROLE, accountsName, issuedCertificateName, POOLER } from '../model/names';
 import { Access, LogicalDatabaseOptions, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
 import { BoundSecret, Credentials } from '../model/options/credentials';
+import { isFollowing } from '../model/servers';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { DatabasePods } from '../pods/database-pods';
 import { overrideEnvValue } from '../render/overrides';
@@ -51,6 +52,8 @@ export class Accounts extends Construct implements Declarations {
   public readonly currentJobs: ApiObject[] = [];
   public readonly sharedLogins = new SharedLogins();
   public hasPooler = false;
+  public followedSecret?: string;
+  public readonly followsBucket: boolean;
   /** The StatefulDatabase sets this before any role is declared. */
   public connections!: DatabaseConnections;
 
@@ -67,6 +70,7 @@ export class Accounts extends Construct implements Declarations {
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
+    this.followsBucket = isFollowing(props) && props.follows!._backups !== undefined;
     const isIssued = props.tlsSecretName === issuedCertificateName(workload.name);
     if (isIssued) this.issuance = asBuiltIn(props.engine)?.issuance;
     this.credentials = props.credentials && this.bind(props.credentials, 'credentials', this.credentialKeys);
@@ -123,6 +127,12 @@ export class Accounts extends Construct implements Declarations {
   /** See `AccountsDeployment`, which exists as soon as a program has a role to connect with. */
   public shareLogin(secretName: string, workload: ApiObject, authority: () => SecretKey | undefined): string {
     return this.deployment!.shareLogin(secretName, workload, authority);
+  }
+
+  /** Copies all passwords to the namespace of a follower, and returns the name of the copy. */
+  public sharePasswords(secretName: string, follower: ApiObject): string {
+    this.deploy();
+    return this.shareLogin(secretName, follower, () => undefined);
   }
 
   public jobKeys(jobs: readonly ApiObject[]): { [key: string]: string } {

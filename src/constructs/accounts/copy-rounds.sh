@@ -16,6 +16,7 @@ copy_passwords() {
     if wait "$!"; then changes=$(text_field has-ca yes); else pending=yes; fi
   fi
   while IFS=$tab read -r key target field user source source_field; do
+    user=${user#-}
     if [ -n "$source" ]; then data=$(read_source "$source" "$source_field" "$key"); else data=$(read_secret "$target"); fi
     value=$(value_of "$data" "${source_field:-$field}")
     if [ -z "$value" ] && [ -n "$source" ]; then
@@ -39,7 +40,7 @@ copy_passwords() {
   fi
 
   while IFS=$tab read -r key target field user source _; do
-    value=$(value_of "$changes" "$key")
+    user=${user#-} value=$(value_of "$changes" "$key")
     if [ -z "$value" ]; then continue; fi
     if [ -n "$user" ]; then
       printf %s "$value" | base64 -d > /logins/new

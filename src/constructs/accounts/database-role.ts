@@ -1,7 +1,7 @@
 import { Construct, IConstruct } from 'constructs';
 import { Login } from './login';
 import { DatabaseConnections } from '../connections/database-connections';
-import { SecretKey } from '../model/contract/client';
+import { Login as ClientLogin, SecretKey } from '../model/contract/client';
 import { slugOf } from '../model/names';
 import { Access, PasswordOptions, RoleAttribute } from '../model/options/accounts-options';
 import { ConnectionSecretOptions, ConnectOptions } from '../model/options/connect-options';
@@ -20,6 +20,7 @@ const MAX_VERSION = 1000;
 export interface RoleScope extends Construct {
   readonly setName: string;
   readonly connections: DatabaseConnections;
+  readonly followsBucket: boolean;
   bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret;
 }
 
@@ -119,8 +120,7 @@ export class DatabaseRole extends Construct {
    * @throws if the construct has no workload, or several
    */
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
-    const { databaseName: database, user, secretName } = this;
-    this.accounts.connections.connect({ database, user, secretName }, workload, options);
+    this.accounts.connections.connect(this._login(this.databaseName), workload, options);
   }
 
   /**
@@ -132,8 +132,19 @@ export class DatabaseRole extends Construct {
    * @throws if the engine has no URLs, or if the servers have a certificate and `caFile` is missing
    */
   public addConnectionSecret(name: string, options: ConnectionSecretOptions = {}): void {
-    const { databaseName: database, user, secretName } = this;
-    this.accounts.connections.addSecret({ database, user, secretName }, name, options);
+    this.accounts.connections.addSecret(this._login(this.databaseName), name, options);
+  }
+
+  /** @internal */
+  public _login(database: string): ClientLogin {
+    const { user, secretName } = this;
+    if (!this.accounts.followsBucket || this._source) return { database, user, secretName };
+    return refuse(
+      this,
+      `the role '${this.name}' of a follower of a bucket has a generated password`,
+      'until a takeover, its data have the password of the source, so no client could log in',
+      'Give the role credentials: Credentials.fromSecretName(name) on both sides, with the same password. Or connect in the merge of the takeover',
+    );
   }
 }
 

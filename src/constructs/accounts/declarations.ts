@@ -43,6 +43,10 @@ export interface Declarations {
   readonly currentJobs: readonly ApiObject[];
   /** The keys of that Secret that the engine requires. */
   readonly credentialKeys: ReadonlySet<string>;
+  /** For a follower of a database: the Secret with the passwords of that database, in place of generated ones. */
+  readonly followedSecret?: string;
+  /** Whether the passwords of the roles are unknown until a takeover, because the database follows a bucket. */
+  readonly followsBucket: boolean;
 }
 
 const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) => `${row.join('\t')}\n`).join('');
@@ -103,10 +107,16 @@ export function sharedLogins(accounts: Declarations): string {
 }
 
 /** The file that says where each password comes from. accounts/copy-passwords.sh describes it. */
-export function sources({ credentials, credentialKeys, roles }: Declarations): string {
+export function sources({ credentials, credentialKeys, followedSecret, roles }: Declarations): string {
+  const followed = (key: string, ...user: string[]): string[] => (followedSecret ? [...user, followedSecret, key] : []);
   return lines([
     ...(credentials?.isGenerated
-      ? [...credentialKeys].map((key) => [`admin.${key}`, credentials.secretName, key])
+      ? [...credentialKeys].map((key) => [
+          `admin.${key}`,
+          credentials.secretName,
+          key,
+          ...followed(`admin.${key}`, '-'),
+        ])
       : []),
     ...roles
       .flatMap(({ _logins }) => _logins)
@@ -115,7 +125,7 @@ export function sources({ credentials, credentialKeys, roles }: Declarations): s
         secretName,
         'password',
         user,
-        ...(source ? [source.secretName, source.key] : []),
+        ...(source ? [source.secretName, source.key] : followed(key)),
       ]),
   ]);
 }

@@ -53,8 +53,7 @@ export class LogicalDatabase extends Construct {
    * @throws if the construct has no workload, or several
    */
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
-    const { user, secretName } = this.owner;
-    this.accounts.connections.connect({ database: this.name, user, secretName }, workload, options);
+    this.accounts.connections.connect(this.owner._login(this.name), workload, options);
   }
 
   /**
@@ -66,8 +65,7 @@ export class LogicalDatabase extends Construct {
    * @throws if the engine has no URLs, or if the servers have a certificate and `caFile` is missing
    */
   public addConnectionSecret(name: string, options: ConnectionSecretOptions = {}): void {
-    const { user, secretName } = this.owner;
-    this.accounts.connections.addSecret({ database: this.name, user, secretName }, name, options);
+    this.accounts.connections.addSecret(this.owner._login(this.name), name, options);
   }
 
   /**

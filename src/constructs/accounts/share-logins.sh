@@ -20,6 +20,8 @@ retry_period=3 refresh_period=60
 read_login() {
   keys='username|password|password-urlencoded'
   case $source in *-issued-client) keys="$keys|ca.crt|tls.crt|tls.key|keystore.pem" ;; esac
+  # A follower gets the passwords of the servers and of each role.
+  case $source in *-accounts | *-accounts-copies) keys="$keys|(admin|login)\\.[^ ]*" ;; esac
   api "secrets/$source" 2> /dev/null | object_data Secret | grep -E "^($keys) " || return
   if [ -s "${CA_FILE:-}" ]; then echo "ca.crt $(base64 < "$CA_FILE" | tr -d '\n')"; fi
 }

@@ -34,6 +34,11 @@ export const SECTIONS: readonly Section[] = [
   },
   { anchor: 'a-standby-lags', alerts: ['DatabaseCopiesBehind'], effect: 'The latest writes have fewer copies' },
   {
+    anchor: 'a-follower-lags',
+    alerts: ['DatabaseNotFollowing', 'DatabaseFollowerBehind'],
+    effect: 'The follower lacks the latest writes',
+  },
+  {
     anchor: 'logins-are-refused',
     alerts: [
       'DatabaseAccountsNotApplied',

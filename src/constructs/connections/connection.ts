@@ -24,6 +24,7 @@ import {
   variablesFrom,
 } from '../toolkit/logins/variables';
 import { addVariables, chosenContainers, domainOf } from '../pod-parts/client-containers';
+import { namedServices } from '../toolkit/base/built-in-engine';
 import { refuse } from '../validation/refuse';
 import { requireName } from '../validation/require';
 import { labelPods } from '../pod-parts/peer';
@@ -231,8 +232,8 @@ export class Connection {
   private requireService(port: number): void {
     const { service } = this.options;
     const { engine, request } = this.servers;
-    const names = engine
-      .clientServices(request)
+    this.servers.useService?.(service);
+    const names = namedServices(engine, request)
       .filter((each) => each.port === port || each.tlsPort === port)
       .map(({ name }) => name);
     if (service === undefined || names.includes(service)) return;

@@ -17,11 +17,12 @@ import { Login } from '../model/contract/client';
 import { ACCOUNTS_ROLE, POOLER, taskLabels } from '../model/names';
 import { ConnectionSecretOptions, ConnectOptions } from '../model/options/connect-options';
 import { PoolerOptions } from '../model/options/pooler-options';
-import { Servers } from '../model/servers';
+import { isFollowing, Servers } from '../model/servers';
 import { AppIndex, RenderedWorkload } from '../render/app-index';
 import { editRendered } from '../render/phases';
 import { differ, podOf, secretNamesOf, workloadObject } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
+import { StatefulWorkload } from '../workload/stateful-workload';
 import { ingressRule, labelAtSynthesis, podsRule } from '../pod-parts/peer';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
@@ -29,6 +30,8 @@ export class DatabaseConnections {
   public readonly secrets: ConnectionSecret[] = [];
   private readonly connections: Connection[] = [];
   private readonly migrations = new Map<string, Migrations>();
+  /** By their namespace and name. */
+  private readonly otherServers = new Map<string, StatefulWorkload>();
   private pooler?: Pooler;
   private policy?: ApiObject;
 
@@ -52,6 +55,11 @@ export class DatabaseConnections {
     });
   }
 
+  /** Lets the servers of a follower, or of a source, through the NetworkPolicy. */
+  public admitServers(set: StatefulWorkload): void {
+    this.otherServers.set(`${set.metadata.namespace}/${set.name}`, set);
+  }
+
   /** For the engines that have no roles. */
   public connectByCertificate(workload: IConstruct, options: ConnectOptions): void {
     this.connect(certificateLogin(this.servers, options), workload, options);
@@ -68,6 +76,9 @@ export class DatabaseConnections {
 
   /** @returns the Job */
   public addMigration(login: Login, options: MigrationRequest): ApiObject {
+    if (isFollowing(this.servers.props)) {
+      refuse(this.servers.scope, 'a follower has a migration', 'it takes no writes', 'Add the migration to its source');
+    }
     const application = options.before?.at(0) ?? options.after?.at(0);
     const migrations =
       this.migrations.get(login.database) ??
@@ -121,13 +132,17 @@ export class DatabaseConnections {
       if (this.secrets.length > 0) AppIndex.of(scope).noteSynthesis(scope);
       const connected = this.connections.map(({ object }) => object);
       const found = [...connected, ...this.usersOfSecrets()];
-      if (found.length === 0 && listed.length === 0 && isUnasked) this.warnOfLockout();
+      if (found.length === 0 && listed.length === 0 && isUnasked && !isFollowing(this.servers.props))
+        this.warnOfLockout();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
       const own = [...(accounts.isClient ? [ACCOUNTS_ROLE] : []), ...(this.pooler ? [POOLER] : [])];
       const rules = [
         ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
         ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),
+        ...this.otherServers
+          .values()
+          .map(({ matchLabels, metadata }) => podsRule({ matchLabels }, metadata.namespace, ports)),
       ];
       spec.ingress.push(...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values());
     });

@@ -3,6 +3,7 @@ import { hasCertificate } from './certificate';
 import { dnsSubdomain } from '../../admission/names';
 import * as kplus from '../kplus';
 import { Servers } from '../model/servers';
+import { asBuiltIn, namedServices } from '../toolkit/base/built-in-engine';
 import { refuse, warn } from '../validation/refuse';
 import { requireName } from '../validation/require';
 import { ClientService, ClientServiceOptions, NamedServiceOptions } from '../workload/options/client-service';
@@ -14,6 +15,7 @@ const HOST_NAME = /^external-dns\..*\/(internal-)?hostname$/;
 
 export function addClientServices(servers: Servers): ClientService[] {
   const { certificateNames, engine, props, request, scope, workload } = servers;
+  servers.useService = (name) => useStandbyService(servers, name);
   for (const name of Object.keys(props.clientServicesByName ?? {})) serviceOfEngine(servers, name);
   const services = engine.clientServices(request);
   addNames(certificateNames, [`*.${workload.serviceName}`, ...services.map(({ name }) => `${workload.name}-${name}`)]);
@@ -29,9 +31,31 @@ export function addClientServices(servers: Servers): ClientService[] {
   return services;
 }
 
+/** Creates the Service for the standbys, if this is its name. */
+function useStandbyService(servers: Servers, name: string | undefined): void {
+  const { certificateNames, engine, request, scope, workload } = servers;
+  const service = asBuiltIn(engine)?.standbyService;
+  if (service === undefined || name !== service.name || scope.node.tryFindChild(`Service-${name}`)) return;
+  if (request.replicas === 1) {
+    refuse(
+      scope,
+      `the Service '${name}' is used, and there is one server`,
+      'it would lead nowhere',
+      'Write 3 replicas, or the Service read-only',
+    );
+  }
+  const options = optionsOf(servers, service);
+  const created = clientService(scope, workload, service, options);
+  for (const label of Object.entries(servers.props.labels ?? {})) created.metadata.addLabel(...label);
+  addNames(certificateNames, [`${workload.name}-${name}`]);
+  serveOutside(servers, { ...options, ports: [{ port: service.port }] });
+}
+
 /** @throws if the engine has no such Service */
-export function serviceOfEngine({ engine, request, scope }: Servers, name: string): ClientService {
-  const services = engine.clientServices(request);
+export function serviceOfEngine(servers: Servers, name: string): ClientService {
+  const { engine, request, scope } = servers;
+  const services = namedServices(engine, request);
+  useStandbyService(servers, name);
   return (
     services.find((each) => each.name === name) ??
     refuse(

@@ -1,12 +1,16 @@
-import { Construct } from 'constructs';
+import { Construct, IConstruct } from 'constructs';
 import { refuseRemovedProperties } from './properties/removed';
 import { completeProps } from './default-props';
+import { followSource } from './follow-source';
 import { createParts, DatabaseParts, PartsOptions } from './parts';
 import { StatefulDatabaseProps } from '../model/stateful-database-props';
 import { watchChildren } from '../render/overrides';
 import { refuse } from '../validation/refuse';
 import { annotateProperties, Calls } from './properties/annotate';
 import { warnOfMisspeltProperties } from './properties/names';
+
+const STATES = new WeakMap<IConstruct, DatabaseState>();
+const partsOf = (database: IConstruct): DatabaseParts | undefined => STATES.get(database)?.use();
 
 /** The parts of a StatefulDatabase, which can be created anew until the program uses one. */
 export class DatabaseState {
@@ -28,6 +32,8 @@ export class DatabaseState {
     this.options = { name: props.name ?? id.toLowerCase(), certificateNames };
     this.parts = createParts(scope, completeProps(scope, this.options.name, props), this.options);
     annotateProperties(this.parts.servers, props, this.calls);
+    STATES.set(scope, this);
+    followSource(this.parts, partsOf);
     watchChildren(scope, () => (this.isInUse = true));
   }
 
@@ -58,6 +64,7 @@ export class DatabaseState {
     for (const { node } of children) this.scope.node.tryRemoveChild(node.id);
     this.parts = createParts(this.scope, { ...servers.props, ...property }, this.options);
     this.parts.servers.trustBundle = servers.trustBundle;
+    followSource(this.parts, partsOf);
     annotateProperties(this.parts.servers, this.props, this.calls);
     for (const addAnnotation of this.annotations) addAnnotation();
     // Creating the parts has looked at them.

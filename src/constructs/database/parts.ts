@@ -1,6 +1,7 @@
 /** Creates the objects that follow from the properties of a StatefulDatabase. */
 import { ApiObject } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
+import { checkFollower } from './check-follower';
 import { addClientServices } from './client-services';
 import { addNetworkPolicy } from './network-policy';
 import { requireQuorum } from './quorum';
@@ -23,7 +24,7 @@ import { metricsService } from '../workload/services';
 import { requireRoomToGrow } from '../workload/volume-growth';
 import { volumeOptionOf } from '../bucket/check-options';
 import { DatabaseEngine } from '../model/contract/database-engine';
-import { isBuiltIn } from '../toolkit/base/built-in-engine';
+import { asBuiltIn, isBuiltIn } from '../toolkit/base/built-in-engine';
 import { BackedUpVolumes } from '../volume-backup/backed-up-volumes';
 import { warnOfUnmetNeeds } from './unmet-needs';
 
@@ -31,6 +32,7 @@ export interface DatabaseParts {
   readonly servers: Servers;
   readonly accounts: Accounts;
   readonly connections: DatabaseConnections;
+  readonly pods: DatabasePods;
   /** The constructs that were added to the database. */
   readonly children: readonly IConstruct[];
 }
@@ -46,6 +48,7 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const { name, certificateNames } = options;
   const { engine } = props;
   const profile = profileOf(engine);
+  checkFollower(scope, name, props);
   const ofVolumes = copiesVolumes(props);
   const backups = ofVolumes ? undefined : policyOf(scope, props);
   const model = { policy: backups, restoreJob: ofVolumes ? undefined : restoreJobOf(scope, props) };
@@ -81,8 +84,9 @@ export function createParts(scope: Construct, props: StatefulDatabaseProps, opti
   const ownChildren = (): IConstruct[] => scope.node.children.filter((child) => !otherChildren.includes(child));
   addLabels(ownChildren(), props.labels ?? {});
   accounts.start(request);
+  if (props.follows ?? props.takeover) asBuiltIn(engine)!.addFollowerScripts!(workload);
   warnOfUnmetNeeds(servers, accounts);
-  return { servers, accounts, connections, children: ownChildren() };
+  return { servers, accounts, connections, pods, children: ownChildren() };
 }
 
 /** An engine of the user that writes no dumps has the backups of a StatefulWorkload. */

@@ -43,6 +43,8 @@ export function createRequest(
     restoreClaim: restoreJob?.claim,
     backups: props.backups?._inClaim ? undefined : props.backups,
     initialData: props.initialData,
+    follows: props.follows,
+    takeover: props.takeover,
   };
 }
 

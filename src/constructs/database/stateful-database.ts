@@ -187,7 +187,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine has no such Service
    */
   public clientHost(service: string): string {
-    const { servers } = this.statefulDatabaseState.parts;
+    const { servers } = service === 'standbys' ? this.statefulDatabaseState.use() : this.statefulDatabaseState.parts;
     return `${servers.workload.name}-${serviceOfEngine(servers, service).name}`;
   }
 

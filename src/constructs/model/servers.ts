@@ -48,6 +48,8 @@ export interface Servers {
   readonly certificateNames: string[];
   /** The CAs for clients, if `addCertificate` names any. */
   trustBundle?: TrustBundle;
+  /** Creates a Service that exists only if a client names it. */
+  useService?(name: string | undefined): void;
 }
 
 /** The metadata of an object that has the name of the database. */
@@ -66,3 +68,7 @@ export function authorityForClients(servers: Servers, isPooled = false): SecretK
   const offered = isPooled ? POOLED_CA : OFFERED_CA;
   return certificateFile(servers, servers.request.generatedCertificate ? offered : 'ca.crt');
 }
+
+/** Whether the database is meant to take no writes. */
+export const isFollowing = ({ follows, takeover }: Pick<DatabaseRequest, 'follows' | 'takeover'>): boolean =>
+  follows !== undefined && takeover === undefined;

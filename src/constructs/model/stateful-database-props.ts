@@ -6,6 +6,7 @@ import { Claim } from './options/claim';
 import { Credentials } from './options/credentials';
 import { Defaults } from './options/defaults';
 import { InitialData } from '../bucket/initial-data';
+import { Source, Takeover } from './options/source';
 import { Zones } from './options/zones';
 import * as kplus from '../kplus';
 import { PersistentVolumeClaimRetentionPolicy } from '../storage/claim-retention';
@@ -184,6 +185,22 @@ export interface StatefulDatabaseProps {
    * @default - the database starts empty
    */
   readonly initialData?: InitialData;
+
+  /**
+   * Makes this PostgreSQL a read-only copy of another, which is never promoted by itself. To swap the roles of two
+   * databases without a lost write, move `follows` to the other one.
+   *
+   * @see https://github.com/cdk8s-stateful/cdk8s-stateful/blob/main/docs/how-to/follow-and-take-over.md
+   * @default - the database takes writes
+   */
+  readonly follows?: Source;
+
+  /**
+   * Promotes a follower. Beside `Source.backups`, keep `follows`. For `Source.database`, write it in its place.
+   *
+   * @default - a follower stays one
+   */
+  readonly takeover?: Takeover;
 
   /**
    * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job

@@ -3,7 +3,7 @@ import { cronJobsOf, signalsOf } from './series';
 import { absenceAlert, absentSet, Alert, cronJobAlerts, growingAlerts, setAlerts } from '../alerts/alerts';
 import { selector } from '../alerts/series';
 import { accountsName, POOLER } from '../model/names';
-import { Servers } from '../model/servers';
+import { isFollowing, Servers } from '../model/servers';
 import { objectsIn } from '../render/workloads';
 
 export function databaseAlerts(servers: Servers): Alert[] {
@@ -22,6 +22,7 @@ export function databaseAlerts(servers: Servers): Alert[] {
     slotAlerts,
     expiryAlerts,
     growthAlerts,
+    followerAlerts,
   ];
   return parts.flatMap((alertsOf) => alertsOf(servers));
 }
@@ -60,6 +61,25 @@ function bucketAlerts(servers: Servers): Alert[] {
   if (expr === undefined || servers.backups?.method !== 'continuous') return [];
   const summary = 'the bucket lacks a backup or WAL, or did so in the last ten minutes';
   return [{ alert: 'DatabaseNotRestorable', expr, for: '5m', summary }];
+}
+
+function followerAlerts(servers: Servers): Alert[] {
+  const { follower } = signalsOf(servers);
+  if (follower === undefined || (servers.props.follows ?? servers.props.takeover) === undefined) return [];
+  return [
+    {
+      alert: 'DatabaseNotFollowing',
+      expr: follower.stopped,
+      for: '5m',
+      summary: 'it does not follow, or its takeover waits',
+    },
+    {
+      alert: 'DatabaseFollowerBehind',
+      expr: follower.behind,
+      for: '10m',
+      summary: 'it is more than a minute behind its source',
+    },
+  ];
 }
 
 function poolerAlerts(servers: Servers): Alert[] {
@@ -120,13 +140,14 @@ function signalAlerts(servers: Servers): Alert[] {
   if (props.replicas === 0) return [];
   const { primary, lag, connections } = signalsOf(servers);
   const alerts: Alert[] = [];
-  if (primary !== undefined) {
+  if (primary !== undefined && !isFollowing(props)) {
     // Without any metrics, nothing is known of the primary.
     const expr = `count by (namespace) (${scrapes(servers)} == 1) unless on (namespace) (${primary})`;
     const summary = 'no server reports a primary or leader that takes writes';
     alerts.push({ alert: 'DatabaseNoPrimary', expr, for: '2m', summary, isCritical: true });
   }
-  if (lag !== undefined && props.replicas > 1) {
+  // The leader of a follower is a standby too, and would count as one that does not replicate.
+  if (lag !== undefined && props.replicas > 1 && !isFollowing(props)) {
     alerts.push({
       alert: 'DatabaseCopiesBehind',
       expr: lag,

@@ -8,7 +8,7 @@ import { Destination, Outside } from '../model/pods';
 import { shortHash } from '../render/names';
 import { metadataFor, plainObject } from '../render/plain-object';
 import { differ, Pod, requirePod } from '../render/workloads';
-import { podsOf } from '../pod-parts/peer';
+import { podsOf, podsRule } from '../pod-parts/peer';
 import { cronJobLabels } from '../volume-backup/cron-job';
 import { StatefulWorkload } from '../workload/stateful-workload';
 import { growthOf } from '../workload/volume-growth';
@@ -54,11 +54,11 @@ export class EgressPolicies extends Construct {
 
   /** For servers with continuous backups. Their policy for the API server has the port 443. */
   public allowBuckets(
-    { backups, initialData }: DatabaseRequest,
+    { backups, follows, initialData }: DatabaseRequest,
     id = 'bucket',
     pods = this.workload.matchLabels,
   ): void {
-    const source = initialData?._spec.source === 'backups' ? initialData._spec.bucket : undefined;
+    const source = initialData?._spec.source === 'backups' ? initialData._spec.bucket : follows?._backups?.bucket;
     const specs = [backups?._bucket, source].flatMap((bucket) => bucket?._spec ?? []);
     if (specs.length === 0) return;
     const ports = [...new Set(specs.map((spec) => portOf(spec) ?? 443))];
@@ -70,6 +70,15 @@ export class EgressPolicies extends Construct {
   public allowVolumeBackups(request: DatabaseRequest): void {
     this.allowBuckets(request);
     if (request.backups) this.allowBuckets(request, 'backup', cronJobLabels(ApiObject.of(this.workload)));
+  }
+
+  /** For the servers of a follower and of its source. */
+  public allowServers({ matchLabels, metadata, name }: StatefulWorkload): void {
+    const { from: to } = podsRule({ matchLabels }, metadata.namespace, []) as { from: object[] };
+    this.add(`servers-${shortHash([metadata.namespace ?? '', name])}`, () => ({
+      podSelector: { matchLabels: this.workload.matchLabels },
+      egress: [{ to }],
+    }));
   }
 
   public allowOwnPods(role: string, destination: Destination | undefined): void {

@@ -8,7 +8,7 @@ import * as kplus from '../kplus';
 import { DatabaseTask } from '../model/contract/request-and-tasks';
 import { TaskPlan, Transfer } from '../model/contract/task-plan';
 import { Destination } from '../model/pods';
-import { Servers } from '../model/servers';
+import { isFollowing, Servers } from '../model/servers';
 import { nameJob } from '../render/names';
 import { editRendered } from '../render/phases';
 import { requirePod } from '../render/workloads';
@@ -56,7 +56,7 @@ function backUpDuringRollout({ accounts: { issuance }, workload }: Servers, cron
 function planTasks(servers: Servers, { policy, restoreJob }: BackupModel): TaskPlan[] {
   const { engine, request, workload } = servers;
   const suspend = request.replicas === 0;
-  const backups = policy ? planBackups(servers, policy) : [];
+  const backups = policy && !isFollowing(request) ? planBackups(servers, policy) : [];
   const restore = restoreJob ? [restoreJob.plan(servers)] : [];
   // Programs patch the rules of the NetworkPolicy by index, and those follow this order.
   const plans = policy?.method === 'continuous' ? [...restore, ...backups] : [...backups, ...restore];

@@ -55,6 +55,10 @@ export function secondsWithoutRenewal(live: LiveObjects, workload: Workload): nu
   return latest - secondsIn(annotationOf(lock, 'renewTime')) || 0;
 }
 
+/** Whether the servers follow another database, whatever the manifests say. */
+export const isStandbyCluster = (live: LiveObjects, workload: Workload): boolean =>
+  objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config')).standby_cluster !== undefined;
+
 /** The parameters of PostgreSQL in the dynamic configuration, which `patronictl edit-config` changes. */
 export function storedParameters(live: LiveObjects, workload: Workload): JsonObject {
   const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
@@ -63,13 +67,13 @@ export function storedParameters(live: LiveObjects, workload: Workload): JsonObj
 
 /**
  * Whether commits wait while no standby is synchronous. Undefined if the input lacks the dynamic configuration, or if
- * somebody has switched synchronous replication off there.
+ * synchronous replication is off there, as it is in a follower.
  */
 export function isStrict(live: LiveObjects, workload: Workload): boolean | undefined {
   const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
   const commit = String(storedParameters(live, workload).synchronous_commit ?? 'on');
   const isSynchronous = isOn(config.synchronous_mode) && (isOn(commit) || commit.startsWith('remote_'));
-  return isSynchronous ? isOn(config.synchronous_mode_strict) : undefined;
+  return isSynchronous && !isStandbyCluster(live, workload) ? isOn(config.synchronous_mode_strict) : undefined;
 }
 
 /** Whether somebody has run `patronictl pause`. An upgrade pauses Patroni too, and ends that by itself. */

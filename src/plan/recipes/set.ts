@@ -1,7 +1,8 @@
 /** Steps for a change of the immutable fields of a StatefulSet: a new set adopts the pods of the old one. */
 import { allowsGrowth } from '../apply/bound-claims';
 import { stopAndDelete } from './cold-start';
-import { aroundMerge, orphanPods, recipes, replaceInTurn, restart, stopAll } from './steps';
+import { stepsToMove, stepsToReplaceVolumes } from './moves';
+import { aroundMerge, orphanPods, recipe, recipes, replaceInTurn, restart, stopAll } from './steps';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { classOf } from '../../environment/placement/refused-claim';
@@ -50,12 +51,19 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
   const atOnce = growing
     .filter((template) => !waiting.includes(template))
     .flatMap((template) => grow(before, template));
+  const moving = changes.other.filter((template) => classNameOf(template.before) !== classNameOf(template.after));
+  const names = moving.map((template) => template.name);
+  const canReplace = names.length > 0 && !stops && after.replicas === before.replicas;
+  const replacement = canReplace ? stepsToReplaceVolumes(after, names, later.surroundings.after) : undefined;
+  const move = names.length > 0 && !replacement ? stepsToMove(before, later.surroundings.before) : undefined;
   const isOnlyGrowth = changes.added.length + changes.removed.length + changes.other.length === 0;
   return [
     ...changes.larger
       .filter((template) => !growing.includes(template))
       .flatMap((template) => keepSize(before, template)),
-    ...changes.other.flatMap((template) => keepSpec(before, template)),
+    ...changes.other.flatMap((template) =>
+      replacement && moving.includes(template) ? [] : keepSpec(before, template, move),
+    ),
     ...(isOnlyGrowth ? initialStorage(after, growing) : []),
     ...recipes(
       'instead',
@@ -65,9 +73,10 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
         before: atOnce,
         deletion,
         note: appliers.before === undefined && !hasOtherDefaults ? '. Never force the sync: that deletes the pods' : '',
-        after: [...afterMerge, ...(stops ? [] : replacePods(later, changes))],
+        after: [...afterMerge, ...(stops ? [] : replacePods(later, changes)), ...(replacement ?? [])],
       }),
     ),
+    ...(move ? [recipe('to move', move)] : []),
   ];
 }
 
@@ -124,7 +133,7 @@ function keepSize(set: Subject, template: KeptTemplate): Detail[] {
   return claimsStay(claims, { suffix: ` at ${requestedSize(template.before)}: ${why}` });
 }
 
-function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
+function keepSpec(set: Subject, template: KeptTemplate, move: readonly Step[] | undefined): Detail[] {
   const claims = claimsOf(set, template);
   const from = classNameOf(template.before);
   const to = classNameOf(template.after);
@@ -132,7 +141,7 @@ function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
     from === to
       ? 'unchanged: only later PVCs follow the new template'
       : `in ${from ? `class ${from}` : 'the old class'}:` +
-        ' only later PVCs get the new one. To move the data, copy them to new volumes';
+        ` only later PVCs get the new one. To move the data, ${move ? 'give the new class to a database with another name' : 'copy them to new volumes'}`;
   return claimsStay(claims, { suffix: ` ${effect}` });
 }
 

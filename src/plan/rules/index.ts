@@ -95,6 +95,7 @@ import { changedResource, unknownChanges } from './operators/changed';
 import { createdResource, keptResource, removedResource } from './operators/new-and-removed';
 import { withPreparations } from '../recipes/steps';
 import { type Consequence, HEADLINES } from '../report';
+import { changedFollower, newFollower } from './database/followers';
 import { contendedClaim } from './claims/contended-claim';
 import { configuration, newNeeds, podSecurity, syncOrder } from './pods/dependencies';
 import type { SetChange } from '../changes/set-change';
@@ -162,6 +163,8 @@ const RULES: readonly Rule[] = [
   failover,
 
   // The protection of data.
+  newFollower,
+  changedFollower,
   lostProtection,
   becomesDisposable,
   objectRule(stoppedBackups),

@@ -10,6 +10,7 @@ import {
   read,
   unknown,
 } from './fact';
+import { isFollower, readFollows } from '../../manifest/follows';
 import { declaring, type Replication, replicationOf, declarationOf } from './replication';
 import { isDatabase } from '../../subject/database';
 import { fullestOf } from '../../subject/fullest';
@@ -84,6 +85,10 @@ const ONLY_OF_DATABASES =
 
 export const copies: Finder = (question) => {
   const { stated, subject, manifests } = question;
+  if (isFollower(readFollows(subject.manifest.raw)))
+    return [
+      unknown('a follower takes no writes, and may lack the latest ones of its source', 'state this for its source'),
+    ];
   const replication = replicationOf(subject, manifests);
   const outcome = outcomeAfter(stated.outage!, subject, manifests);
   if (outcome === undefined) {
@@ -105,6 +110,9 @@ export const copies: Finder = (question) => {
     ...(outcome.keptBy === 'copies' ? ofClients(replication!.form, outcome.why) : []),
     ...(outcome.keptBy === 'copies' && subject.replicas === 2 && replication!.form.needsStandby === false
       ? [assumed('the standby is up, because the primary of two servers commits alone without it')]
+      : []),
+    ...(stated.outage === 'zone' && replication?.form.needsStandby && fullestOf('zone', subject, manifests).most > 1
+      ? [assumed('a standby in another zone than the primary is up, and has become the synchronous one')]
       : []),
   ];
 };

@@ -4,6 +4,7 @@ import { findBasis, REASONED } from './evidence';
 import { type Form, type Gap, inWorstCase, readForm } from './forms';
 import { type LastCopy, lastCopyOf } from './last-copy';
 import type { Kept, Loss, LossRow, LossTable, Outcome } from '../loss-table';
+import { isFollower, readFollows } from '../../manifest/follows';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { placeOfData } from '../../subject/data-volumes';
@@ -21,11 +22,12 @@ interface Database {
 const TESTED_REPLICAS = 3;
 
 const SPREAD = 'spread over zones with topologySpreadConstraints';
+const BY_ZONE = 'write zones: Zones.fromNode(), so that the synchronous standby is in another zone';
 const ONE_EACH = 'give each server a zone of its own';
 
 function databaseIn(subject: Subject, manifests: Manifests, helpers: readonly PodGroup[]): Database | undefined {
   const form = readForm(subject, manifests);
-  if (form === undefined || subject.replicas === 0) return undefined;
+  if (form === undefined || subject.replicas === 0 || isFollower(readFollows(subject.manifest.raw))) return undefined;
   return { subject, manifests, form, backups: readBackups(serverPods(subject), helpers) };
 }
 
@@ -42,14 +44,14 @@ const OUTCOMES: { readonly [loss in Loss]: (database: Database) => Kept } = {
   cluster: (database) => restored(database, { takesClaims: true }),
 };
 
-/** Undefined for the sets of others, and without servers. */
+/** Undefined for the sets of others, for a follower, and without servers. */
 export function outcomeAfter(loss: Loss, subject: Subject, manifests: Manifests): Kept | undefined {
   const database = databaseIn(subject, manifests, helperPods(subject, manifests));
   return database && OUTCOMES[loss](database);
 }
 
 /**
- * Undefined for the sets of others, and without servers.
+ * Undefined for the sets of others, for a follower, and without servers.
  *
  * @param helpers the other pods of the database
  */
@@ -191,12 +193,19 @@ function placesCopiesByZone(subject: Subject): boolean {
   return variables.some(({ name }) => name === 'ZONE') || initContainers.some(({ name }) => name === 'zone');
 }
 
+/** Patroni's standbys in other zones come first for the synchronous one. From 1.35 on, each pod has the label of its zone. */
+const hasStandbyElsewhere = ({ subject, form }: Database): boolean =>
+  form.needsStandby === true && (placesCopiesByZone(subject) || Number(subject.kubernetes.version.split('.')[1]) >= 35);
+
 function loseZone(database: Database): Kept {
   const { subject, manifests, form } = database;
   const [{ most }, servers] = [fullestOf('zone', subject, manifests), serversOf(subject)];
   const isMinority = 2 * most < servers;
   if (failsOver(database) && (most === 1 || (isMinority && form.copies === 'majority')) && isRedundant(database))
     return afterFailover(form);
+  // The next primary needs a standby of its own.
+  const leavesTwo = form.needsStandby === true && failsOver(database) && servers - most >= 2;
+  if (leavesTwo && hasStandbyElsewhere(database)) return afterFailover(form);
   if (hasLastingVolume(database) && placeOfData(subject, manifests) === 'region') return afterPowerCut(database);
   if (most === 1 || !isRedundant(database)) return losePlace(database, true);
   const mayHaveShard = form.copies === 'shard' && !placesCopiesByZone(subject);
@@ -209,6 +218,6 @@ function loseZone(database: Database): Kept {
       ? 'make the last server the primary, and give it a standby or let it commit alone'
       : 'follow the logs of the other servers, if they stop';
   if (isMinority && form.copies === 'shard') return { ...afterFailover(form), acts: 'you', recovery };
-  const gap = form.unreplicated ?? { why: `one zone may have ${most} servers`, better: ONE_EACH };
+  const gap = form.unreplicated ?? { why: `one zone may have ${most} servers`, better: leavesTwo ? BY_ZONE : ONE_EACH };
   return { ...fate(gap), keptBy: 'copies', acts: 'you', recovery };
 }

@@ -35,7 +35,8 @@ export function readLogins(set: Pods, manifests: Manifests): Login[] {
   const secrets = new Map(
     readRows(set, manifests, 'sources').map(([login, secret, , , name, key]) => [
       login,
-      { secret, ...(name !== undefined && { source: { name, key } }) },
+      // A follower takes the password from its source, under the key of the login.
+      { secret, ...(name !== undefined && key !== login && { source: { name, key } }) },
     ]),
   );
   const rows = readRows(set, manifests, 'declared').filter((row) => row[0] === 'login' && row.length > 3);

@@ -34,8 +34,9 @@ function accountProperties(set: Pods, manifests: Manifests): Property[] {
   const logins = readLogins(set, manifests).filter(({ isCurrent }) => isCurrent);
   const roles = new Map(logins.map(({ user, role }) => [user, role]));
   const items = readRows(set, manifests, 'declared').flatMap((row) => itemsOf(row, roles));
-  for (const [, , , user, secret, key] of readRows(set, manifests, 'sources')) {
-    if (roles.has(user) && key !== undefined) items.push([`${roles.get(user)}.credentials`, `${secret}/${key}`]);
+  for (const [login, , , user, secret, key] of readRows(set, manifests, 'sources')) {
+    if (roles.has(user) && key !== undefined && key !== login)
+      items.push([`${roles.get(user)}.credentials`, `${secret}/${key}`]);
   }
   for (const [name, ...fields] of readRows(set, manifests, 'connection-secrets')) {
     if (name !== '') items.push(['addConnectionSecret', `${name} ${hiddenText(fields.join())}`]);

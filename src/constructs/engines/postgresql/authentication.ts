@@ -10,6 +10,10 @@ export interface Logins {
   readonly localReplication: boolean;
   /** Whether the servers may run with a user id that their image does not know. */
   readonly anyUser: boolean;
+  /** For a follower that does not know the passwords in its data: the common name by which its members log in. */
+  readonly memberName?: string;
+  /** Whether that holds only for replication, because the follower takes over, and a backup Job has the new password. */
+  readonly takesOver?: boolean;
 }
 
 /** The text of pg_hba.conf. */
@@ -21,6 +25,12 @@ export function hostBasedAuthentication(logins: Logins): string {
     'local   all          exporter               peer map=exporter',
     'local   all          all                    scram-sha-256',
   ];
+  if (logins.memberName !== undefined) {
+    lines.push(
+      'local   replication  replicator             peer map=member',
+      `hostssl ${logins.takesOver ? 'replication' : 'replication,all'} replicator all cert map=member`,
+    );
+  }
   if (logins.localReplication) lines.push('local   replication  replicator             scram-sha-256');
   lines.push(`${host} replication  replicator  all        scram-sha-256`);
   // accounts.sh creates the role `backup` if it finds one of these two lines.
@@ -46,4 +56,7 @@ superuser postgres  postgres
 `;
 
 /** The text of pg_ident.conf. */
-export const userNameMaps = ({ anyUser }: Logins): string => (anyUser ? IDENTITIES + ANY_USER : IDENTITIES);
+export function userNameMaps({ anyUser, memberName }: Logins): string {
+  const members = memberName === undefined ? [] : [memberName, 'postgres', '/^[0-9]+$'];
+  return IDENTITIES + (anyUser ? ANY_USER : '') + members.map((name) => `member ${name} replicator\n`).join('');
+}

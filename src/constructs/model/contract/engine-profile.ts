@@ -51,6 +51,8 @@ export interface Signals {
   readonly unrestorable?: string;
   /** Has a sample while a logical slot is lost, or has used half of the WAL that it may keep. */
   readonly endangeredSlot?: string;
+  /** Have a sample while a follower does not follow, and while it is behind. */
+  readonly follower?: { readonly stopped: string; readonly behind: string };
   /** An alert for a failure that leaves all pods ready. */
   readonly failure?: Omit<Alert, 'for'>;
   /** The counters that add up to the writes of a server, and what they count. */

@@ -2,6 +2,7 @@ import { Cron, Size } from 'cdk8s';
 import * as kplus from '../../kplus';
 import { Backups } from '../../bucket/backups';
 import { InitialData } from '../../bucket/initial-data';
+import { Source, Takeover } from '../options/source';
 import { Zones } from '../options/zones';
 
 /** The options of a database that its engine needs. */
@@ -127,6 +128,20 @@ export interface DatabaseRequest {
    * @default - it is not set
    */
   readonly initialData?: InitialData;
+
+  /**
+   * The property `follows` of the database. Only PostgreSQL with failover gets it.
+   *
+   * @default - it is not set
+   */
+  readonly follows?: Source;
+
+  /**
+   * The property `takeover` of the database.
+   *
+   * @default - it is not set
+   */
+  readonly takeover?: Takeover;
 }
 
 /** A command that runs outside the pods of the servers, such as a backup, with the user and groups of the servers. */

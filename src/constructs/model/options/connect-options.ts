@@ -183,7 +183,7 @@ export interface ConnectOptions extends ApplicationOptions {
   readonly secretName?: string;
 
   /**
-   * A Service of the engine, such as `read-only`. The workload then does not use the pooler.
+   * A Service of the engine, such as `read-only`, or `standbys` for PostgreSQL with failover. The workload then does not use the pooler.
    *
    * @default - the Service that takes writes
    */

@@ -8,6 +8,7 @@ import { Issuance } from '../../model/contract/issuance';
 import { DatabaseRequest, DatabaseTask } from '../../model/contract/request-and-tasks';
 import { ArchiveSupport, TaskPlan } from '../../model/contract/task-plan';
 import { ConnectOptions } from '../../model/options/connect-options';
+import { ClientService } from '../../workload/options/client-service';
 import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** An engine of this library. An engine lacks the optional members of the features that it does not have. */
@@ -28,6 +29,9 @@ export abstract class BuiltInEngine extends DatabaseEngine {
 
   /** The entries of the option `databases`, for an engine whose servers create them when they start. */
   public readonly databases?: readonly ApplicationDatabase[];
+
+  /** A Service for the servers that take no writes. It is created only if the program names it. */
+  public readonly standbyService?: ClientService;
 
   /** For an engine whose running servers apply declared databases and roles. */
   public accountSupport?(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport;
@@ -56,6 +60,9 @@ export abstract class BuiltInEngine extends DatabaseEngine {
   /** For an engine that can replay a WAL archive. */
   public archiveSupport?(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport;
 
+  /** Adds the scripts that both a follower and its source need. It changes no pod, and may be called again. */
+  public addFollowerScripts?(workload: StatefulWorkload): void;
+
   /** Runs when the servers have all containers of the library, also the exporter. */
   public finishPods?(workload: StatefulWorkload): void;
 }
@@ -65,3 +72,9 @@ export const isBuiltIn = (engine: DatabaseEngine): engine is BuiltInEngine => en
 /** Undefined for `Engine.custom`, and for a user's subclass. */
 export const asBuiltIn = (engine: DatabaseEngine): BuiltInEngine | undefined =>
   isBuiltIn(engine) ? engine : undefined;
+
+/** The Services that a program can name. */
+export function namedServices(engine: DatabaseEngine, request: DatabaseRequest): ClientService[] {
+  const standbys = asBuiltIn(engine)?.standbyService;
+  return [...engine.clientServices(request), ...(standbys ? [standbys] : [])];
+}

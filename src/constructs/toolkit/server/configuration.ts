@@ -18,6 +18,12 @@ export function configMap(workload: StatefulWorkload, files: { [name: string]: s
   return created;
 }
 
+/** Adds files that running servers pick up. */
+export function addLiveFiles(workload: StatefulWorkload, files: { [name: string]: string }): void {
+  const map = workload.node.findChild('Configuration') as kplus.ConfigMap;
+  for (const [name, text] of Object.entries(files)) if (!(name in map.data)) map.addData(name, text);
+}
+
 const VOLUME = 'ConfigurationVolume';
 
 /** A volume with the ConfigMap. */

@@ -18,6 +18,7 @@ import type { Surroundings } from '../../changes/surroundings';
 import { clusterNetwork, possibleClients } from '../../references/clients';
 import { usesOf } from '../../references/databases';
 import { readRestore } from '../../../subject/volume-backups';
+import { namesSource, takesNoWrites } from '../../references/sources';
 import { findSwitches, type Switch, wordsOf } from '../../references/switches';
 import type { Consequence, Detail } from '../../report';
 import { claimNamesOf, mountsOf } from '../../storage/mounts';
@@ -141,8 +142,28 @@ function adviseFilling({ from, to, names }: Switch, surroundings: Surroundings):
   return `${isNew || names ? 'add the new database in a merge of its own. Then stop' : 'stop'} the writes, copy the data, and accept the change`;
 }
 
+/** A client moves between a database and its follower. The row of the follower says whether a takeover works. */
+function judgeCopy(found: Switch, surroundings: Surroundings): Consequence | undefined {
+  const { client, from, to } = found;
+  if (takesNoWrites(to!))
+    return warning('other-database', [
+      detail('data', `${kindAndName(client)} moves to the follower ${to!.name}, which takes no writes, and can lag`),
+    ]);
+  const weaker = takesNoWrites(from) ? [] : describeWeaker(found, surroundings);
+  const internal = { summary: `leaves ${from.name} for a weaker database` };
+  const data = detail('data', `${kindAndName(client)} moves to ${to!.name}, which takes over`);
+  return weaker.length > 0 ? { ...breaks('other-database', [data, ...weaker]), internal } : undefined;
+}
+
+function isCopy({ from, to, names }: Switch, { live }: Surroundings): boolean {
+  if (to === undefined || names !== undefined) return false;
+  const old = live.before.find(to.kind, to.namespace, to.name);
+  return namesSource(old ?? to, from) || (old !== undefined && namesSource(from, old));
+}
+
 function judge(found: Switch, surroundings: Surroundings): Consequence | undefined {
   if (!isNeeded(found.from, surroundings) || isContinued(found, surroundings)) return undefined;
+  if (isCopy(found, surroundings)) return judgeCopy(found, surroundings);
   const contents = contentsOf(found, surroundings);
   const weaker = describeWeaker(found, surroundings);
   const details = [

@@ -16,6 +16,7 @@ import { helperPods, serverPods, type PodGroup } from '../../../subject/pod-grou
 import { latestOf } from '../../apply/applied';
 import { CUSTOM, resultsOfKinds } from '../../apply/neighbours';
 import type { Edit } from '../../changes/own-database';
+import { takesNoWrites } from '../../references/sources';
 import type { Consequence } from '../../report';
 import { detail, warning } from '../details';
 import { unlessDisposable } from '../lifecycle/disposable';
@@ -40,7 +41,9 @@ export const lostProtection = ruleFor(['updated', 'unchanged'], (change): Conseq
     const details = [detail('loses', 'all servers: clients get no answer, and backups pause')];
     return { ...unlessDisposable('protection', details, change), internal: { summary: 'stops' } };
   }
-  const lost = findLost(change, [lostBackups, lostEncryption, lostTls, lostFailover, lostServers, lostMarker]);
+  // The backups of a follower's data are the job of its source.
+  const ofBackups = takesNoWrites(after.manifest) ? [] : [lostBackups, lostEncryption];
+  const lost = findLost(change, [...ofBackups, lostTls, lostFailover, lostServers, lostMarker]);
   return lost.length === 0 ? undefined : { ...unlessDisposable('protection', [], change), ...describe(lost) };
 });
 
@@ -141,7 +144,8 @@ function lostServers({ before, after, surroundings }: Edit): Lost | undefined {
 
 export const withoutBackups = ruleFor(['created'], (change): Consequence | undefined => {
   const { after, surroundings } = change;
-  if (databaseOf(after)?.properties === undefined || after.replicas === 0) return undefined;
+  if (databaseOf(after)?.properties === undefined || after.replicas === 0 || takesNoWrites(after.manifest))
+    return undefined;
   const form = readForm(after, surroundings.after);
   if (form === undefined || form.isCache || form.withoutBackup) return undefined;
   if (readBackups(serverPods(after), writtenHelpers(change)) !== undefined) return undefined;

@@ -11,6 +11,8 @@ import type { Subject } from '../../../subject';
 import { type Applied, isSet, latestOf } from '../../apply/applied';
 import { isDisposable } from '../../changes/disposable';
 import type { Surroundings } from '../../changes/surroundings';
+import { stepsToMove } from '../../recipes/moves';
+import { recipe } from '../../recipes/steps';
 import type { Consequence, Detail } from '../../report';
 import { claimsStay, detail, detailIf, listed, listPods, ordinalClaims, podNames } from '../details';
 import { ordinalsOf } from '../../controller/run';
@@ -68,6 +70,7 @@ export const renamedSet = ruleFor(['created'], (change) => {
   if (left?.before === undefined) return undefined;
   const former = left.before;
   const hasData = after.claims.length > 0;
+  const move = hasData ? stepsToMove(after, change.surroundings.after) : undefined;
   const other = former.name === name ? `the one in namespace ${former.namespace}` : former.name;
   const effect =
     change.surroundings.pruned.deletionOf(left)?.cause === undefined
@@ -79,7 +82,12 @@ export const renamedSet = ruleFor(['created'], (change) => {
     fails: hasData && !isDisposable(former, change.surroundings),
     details: [
       detail('effect', hasData ? `${effect}; the new one starts with empty volumes` : effect),
-      ...detailIf(hasData, 'instead', 'keep name and namespace, or copy the data before the new StatefulSet is used'),
+      ...detailIf(
+        hasData,
+        'instead',
+        `keep name and namespace${move ? '' : ', or copy the data before the new StatefulSet is used'}`,
+      ),
+      ...(move ? [recipe('to move', move)] : []),
     ],
   };
 });

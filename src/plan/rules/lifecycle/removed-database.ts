@@ -7,6 +7,7 @@ import { helperPods, serverPods } from '../../../subject/pod-groups';
 import type { Applied } from '../../apply/applied';
 import { runsDatabase } from '../../changes/server-change';
 import type { Surroundings } from '../../changes/surroundings';
+import { findSource, takesNoWrites } from '../../references/sources';
 import type { Consequence, Detail } from '../../report';
 import { detail, unlessDeleted } from '../details';
 import type { Change } from '../rule';
@@ -40,7 +41,10 @@ export function removedDatabase(change: Change, others: readonly Consequence[]):
   if (!isOwn && (isReported || others.some(({ fails }) => fails) || !isNeeded(applied.before!, surroundings)))
     return [];
   const details = describeLoss(change);
-  const fails = !isReported && unlessDisposable('protection', details, change).fails;
+  // Without its source, a follower may have the only copy.
+  const source = takesNoWrites(applied.before!) ? findSource(applied.before!, 'after', surroundings) : undefined;
+  const isCopy = source !== undefined && !takesNoWrites(source);
+  const fails = !isReported && !isCopy && unlessDisposable('protection', details, change).fails;
   return [
     { rule: 'protection', headline: fails ? 'BREAKS' : 'WARNING', fails, details, internal: { summary: 'is removed' } },
   ];

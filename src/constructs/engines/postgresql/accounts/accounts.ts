@@ -2,6 +2,7 @@ import { SQL_DIALECT } from './sql-dialect';
 import { AccountSupport } from '../../../model/contract/account-support';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { Access } from '../../../model/options/accounts-options';
+import { isFollowing } from '../../../model/servers';
 import { script } from '../../../scripts/script';
 import { values } from '../../../pod-parts/container-parts';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
@@ -45,6 +46,7 @@ export function postgresqlAccounts(
         PGCONNECT_TIMEOUT: '5',
         PGCLIENTENCODING: 'UTF8',
         ...(isReadOnly ? { IS_READ_ONLY: 'yes' } : {}),
+        ...(isFollowing(request) ? { IS_FOLLOWER: 'yes' } : {}),
         ...(demandsTls(request) ? { PGSSLMODE: 'require' } : {}),
       }),
     },

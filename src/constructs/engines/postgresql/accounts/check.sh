@@ -4,7 +4,7 @@
 # administrator may have revoked privileges since.
 # The column with the locale of ICU differs between releases, so it is read from JSON.
 #
-# Variables: those of libpq, and IS_READ_ONLY (set if the program's own parameters make transactions read-only).
+# Variables: those of libpq, IS_FOLLOWER, and IS_READ_ONLY (set if the program's own parameters make transactions read-only).
 
 set -eu
 #include ../../../toolkit/logins/check-logins.sh
@@ -60,6 +60,7 @@ log_in_again() {
 
 # A real write would make an idle database archive WAL. A login sees the waits of its own sessions.
 try_writing() {
+  if [ -n "${IS_FOLLOWER:-}" ]; then return 0; fi
   role=$(declared login | while IFS=$tab read -r name its_role _; do if [ "$name" = "$user" ]; then echo "$its_role"; fi; done)
   obstacle=$(PGOPTIONS='-c statement_timeout=10s -c search_path=pg_catalog -c role=none -c default_transaction_isolation=read\ committed' \
     PGUSER=$user PGDATABASE=$database PGPASSWORD=$password timeout 20 psql -X -A -t -q -w \

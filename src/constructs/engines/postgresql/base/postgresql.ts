@@ -29,6 +29,7 @@ import { hostBasedAuthentication, Logins, userNameMaps } from '../authentication
 import { postgresqlSettings } from '../client-settings';
 import { ContainerParts } from '../container-parts';
 import { BUCKET_FILES, ContinuousBackups } from '../continuous/continuous-backups';
+import { FOLLOWER_FILES, followBucket, logsInByCertificate } from '../follower/follower-scripts';
 import { unmetNeeds } from '../needs';
 import { PostgresqlOptions } from '../options';
 import { MAX_WAL_SENDERS, memorySizes, reservedConnections, scratchSettings, settings } from '../parameters';
@@ -129,6 +130,8 @@ export abstract class Postgresql extends BuiltInEngine {
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
     const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf', PARAMETERS_KEY];
     if (continuous) liveFiles.push(...BUCKET_FILES);
+    if (this.hasStandbys) liveFiles.push('pg_ident.conf', ...FOLLOWER_FILES);
+    followBucket(workload, request);
     const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
     for (const container of containers) {
       container.mount(directories.mount, data);
@@ -210,6 +213,8 @@ export abstract class Postgresql extends BuiltInEngine {
       backupRole: !superuserAccess,
       localReplication: this.hasStandbys,
       anyUser: workload.securityContext.user !== this.securityContext.user,
+      memberName: logsInByCertificate(request) ? workload.name : undefined,
+      takesOver: request.takeover !== undefined,
     };
   }
 

@@ -9,6 +9,7 @@ import {
 import { Driver } from '../../../model/options/connect-options';
 import { script } from '../../../scripts/script';
 import { ALERT_SESSION } from '../continuous/continuous-backups';
+import { BEHIND_SESSION, STOPPED_SESSION } from '../follower/follower-scripts';
 import { PORT } from '../paths';
 
 /** prometheus-community/postgres_exporter: collector/pg_replication*.go, pg_stat_database.go and queries.go */
@@ -25,7 +26,9 @@ function signals(series: Series): Signals {
     `${bytesBehind} > 2^30`,
     `(${standbys} unless ${standbys} <= count by (namespace) (${streaming}))`,
   ];
-  const sessions = series('pg_stat_activity_count', `application_name="${ALERT_SESSION}"`);
+  // The state of the session is a label, too.
+  const hasSession = (name: string): string =>
+    `sum by (namespace) (${series('pg_stat_activity_count', `application_name="${name}"`)}) > 0`;
   // Release 0.20 of the exporter has renamed these series.
   const ofSlots = (name: string, matchers: string): string =>
     `(${series(`pg_replication_slot_${name}`, matchers)} or ${series(`pg_replication_slots_${name}`, matchers)})`;
@@ -42,8 +45,8 @@ function signals(series: Series): Signals {
       counters: ['inserted', 'updated', 'deleted'].map((how) => series(`pg_stat_database_tup_${how}`)),
     },
     delay: delayGraph('WAL to replay', 'bytes', bytesBehind, 'application_name'),
-    // The state of the session is a label, too.
-    unrestorable: `sum by (namespace) (${sessions}) > 0`,
+    unrestorable: hasSession(ALERT_SESSION),
+    follower: { stopped: hasSession(STOPPED_SESSION), behind: hasSession(BEHIND_SESSION) },
     endangeredSlot: `count by (namespace, slot_name) (${lateSlots} or ${lostSlots})`,
     failure: {
       alert: 'DatabaseArchiveFails',

@@ -32,13 +32,13 @@ export const ALERT_SESSION = 'cdk8s-stateful-not-restorable';
 /** The values by which request-backup.sh and take-backups.sh meet. */
 export const REQUEST_VALUES = { request_name: 'cdk8s-stateful-backup', report_file: 'cdk8s-stateful-report' };
 
-const [OWN_FILE, SOURCE_FILE] = ['backups.ini', 'initial-data.ini'];
+const [OWN_FILE, SOURCE_FILE, FOLLOWED_FILE] = ['backups.ini', 'initial-data.ini', 'source.ini'];
 
 /** Running pods read these files of the ConfigMap. */
-export const BUCKET_FILES = [OWN_FILE, SOURCE_FILE];
+export const BUCKET_FILES = [OWN_FILE, SOURCE_FILE, FOLLOWED_FILE];
 
 /** Further files in the data folder. restore.sh deletes the source's files by their prefix. */
-const [RESTORE_MARK, LIBC_FILE] = ['cdk8s-stateful-restore', 'cdk8s-stateful-libc'];
+export const [RESTORE_MARK, LIBC_FILE] = ['cdk8s-stateful-restore', 'cdk8s-stateful-libc'];
 
 /** pgBackRest takes no backup unless the archive_command contains its name. */
 const PUSH = 'pgbackrest-push.sh';
@@ -89,7 +89,11 @@ export class ContinuousBackups {
     const options = { retention: backups?._options.retention, mayStartEmpty };
     const files: Files = {};
     if (own) files[OWN_FILE] = backupSettings(own, keyFolder('backups'), options);
-    if (source) files[SOURCE_FILE] = sourceSettings(source, keyFolder(keyUseOf(source, own)));
+    if (source)
+      files[this.request.follows ? FOLLOWED_FILE : SOURCE_FILE] = sourceSettings(
+        source,
+        keyFolder(keyUseOf(source, own)),
+      );
     return files;
   }
 
@@ -105,14 +109,15 @@ export class ContinuousBackups {
     return own ? [mount, ...keyMounts(workload, 'backups', own)] : [mount];
   }
 
-  /** Only this container gets the keys of another database's bucket. */
-  public equipRestore(container: kplus.Container, { parameters }: PostgresqlOptions): void {
+  /** The keys of another database's bucket reach the server only if it follows that bucket. */
+  public equipRestore([container, server]: readonly kplus.Container[], { parameters }: PostgresqlOptions): void {
     const { own, source, workload } = this;
     const options = scratchSettings(parameters).join('\n');
     if (options !== '') container.env.addVariable('REPLAY_OPTIONS', kplus.EnvValue.fromValue(options));
     if (source === undefined || keyUseOf(source, own) === 'backups') return;
     for (const { path, volume } of keyMounts(workload, 'initial-data', source)) {
-      container.mount(path, volume, { readOnly: true });
+      for (const each of this.request.follows ? [container, server] : [container])
+        each.mount(path, volume, { readOnly: true });
     }
   }
 
@@ -123,14 +128,14 @@ export class ContinuousBackups {
       const facts = { place: placeOf(own), retention, encryption: own.encryptionSecretName };
       workload.metadata.addAnnotation(CONTINUOUS_BACKUPS_ANNOTATION, formatFacts(facts));
     }
-    if (source) {
+    if (source && !this.request.follows) {
       const facts = { place: placeOf(source), history: source.history, time: source.time };
       workload.metadata.addAnnotation(CONTINUOUS_SOURCE_ANNOTATION, formatFacts(facts));
     }
   }
 }
 
-function formatFacts(facts: { readonly [name: string]: string | number | undefined }): string {
+export function formatFacts(facts: { readonly [name: string]: string | number | undefined }): string {
   const known = Object.entries(facts).filter(([, value]) => value !== undefined);
   return known.map((entry) => entry.join('=')).join('\n');
 }

@@ -43,9 +43,10 @@ is_of_former_primary() {
 
 end_with_server > /dev/null 2>&1 &
 trap 'kill "$!"' EXIT
-# A standby writes nothing. It keeps each file until the bucket has it, and uploads the rest if it is promoted.
+# A standby writes nothing. It keeps each file until the bucket has it, and uploads the rest if it is promoted. The WAL
+# of a follower belongs to its source.
 while use_own_history; [ -e "$PGDATA/standby.signal" ]; do
-  if is_in_bucket; then exit 0; fi
+  if is_follower || is_in_bucket; then exit 0; fi
   follow_generation
   sleep 3
 done

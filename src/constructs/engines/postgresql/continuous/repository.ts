@@ -18,11 +18,12 @@ export function ownRepository(name: string, { backups }: Pick<DatabaseRequest, '
   return backups && { bucket: backups._bucket, name, encryptionSecretName: backups._options.encryptionSecretName };
 }
 
-/** Undefined without `initialData`, and if a Job loads them. */
+/** The backups that the database restores or follows. Undefined if a Job loads `initialData`. */
 export function sourceRepository(
   name: string,
-  { initialData, restore }: Pick<DatabaseRequest, 'initialData' | 'restore'>,
+  { follows, initialData, restore }: Pick<DatabaseRequest, 'follows' | 'initialData' | 'restore'>,
 ): Source | undefined {
+  if (follows?._backups) return { ...follows._backups, name: follows._backups.name ?? name };
   const spec = initialData?._spec;
   if (spec?.source !== 'backups' || restore) return undefined;
   return { ...spec, name: spec.name ?? name };
@@ -30,7 +31,7 @@ export function sourceRepository(
 
 export function repositoriesOf(
   name: string,
-  request: Pick<DatabaseRequest, 'backups' | 'initialData' | 'restore'>,
+  request: Pick<DatabaseRequest, 'backups' | 'follows' | 'initialData' | 'restore'>,
 ): Repository[] {
   return [ownRepository(name, request), sourceRepository(name, request)].filter((each) => each !== undefined);
 }

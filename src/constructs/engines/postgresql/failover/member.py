@@ -26,6 +26,8 @@ FIRST = os.environ['PRIMARY']
 CLOSED = Path(f'{DATA}.closed')
 OVERRIDE = WRITTEN.with_name('first')
 INITIAL_DATA = Path(REPLICAS_FILE).with_name('initial-data.ini')
+# Only a database that follows another, or is followed, has this script.
+FOLLOW = Path(REPLICAS_FILE).with_name('follow.py')
 POSITION = 'cdk8s-stateful/wal-position'
 
 # An init container has no probe, so it exits after five minutes: only then does its refusal reach the pod's status.
@@ -46,7 +48,7 @@ def has_store():
 
 # Checks both: the store may still name a primary whose volume is gone, and the pod of a lost node keeps its status.
 def has_primary():
-    return has_store() and any(role_of(pod) == 'primary' for pod in other_pods())
+    return has_store() and any(role_of(pod) in ('primary', 'standby_leader') for pod in other_pods())
 
 def other_members():
     return {name: pod for name, pod in members().items() if name != POD}
@@ -111,13 +113,24 @@ def await_turn(position):
     return is_first
 
 def run_function(command):
-    if subprocess.run(['sh', '-c', f'. "$0"; {command}', HERE / 'library.sh'], check=False).returncode:
-        sys.exit(1)
+    run_or_exit('sh', '-c', f'. "$0"; {command}', HERE / 'library.sh')
+
+def run_or_exit(*command, **options):
+    done = subprocess.run(command, check=False, **options)
+    return sys.exit(1) if done.returncode else done.stdout
+
+def follows():
+    return 'standby_cluster' in settings['bootstrap']['dcs']
+
+def is_standby_cluster():
+    return 'standby_cluster' in json.loads(stored('config', 'config') or '{}')
 
 # Returns whether there are data now. Only a database with continuous backups has the script.
 def restore():
-    if (HERE / 'restore.sh').exists() and subprocess.run(['sh', HERE / 'restore.sh'], check=False).returncode:
-        sys.exit(1)
+    if follows():
+        run_or_exit(sys.executable, FOLLOW, 'copy')
+    elif (HERE / 'restore.sh').exists():
+        run_or_exit('sh', HERE / 'restore.sh')
     return (DATA / 'PG_VERSION').exists()
 
 # Patroni would report a missing primary, for as long as the restore takes.
@@ -149,9 +162,10 @@ def prepare_data():
             sys.exit(1)
         Path(f'{DATA}.unchecked').unlink(missing_ok=True)
     elif POD != FIRST:
-        if INITIAL_DATA.exists():
+        if INITIAL_DATA.exists() or follows():
             await_restore()
-    elif await_turn('0') and not restore():
+    # In a standby cluster, Patroni copies the leader or the source.
+    elif not is_standby_cluster() and await_turn('0') and not restore():
         run_function('may_found')
         subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
 
@@ -161,7 +175,8 @@ def share_settings():
     wanted['postgresql']['parameters'].update(set_sizes())
 
     def edit(annotations, shared):
-        shared.update(wanted)
+        # Only follow.py changes the role of a running database.
+        shared.update({key: value for key, value in wanted.items() if key not in ('standby_cluster', 'takeover')})
         # The last pod of this name has ended during an upgrade.
         if annotations.get(UPGRADER) == POD:
             end_pause(annotations, shared)
@@ -298,7 +313,7 @@ def record_release():
 
 # Only the synchronous standby can take over. If a scale-down deletes it with the primary, Patroni picks another.
 def await_successor():
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + (0 if is_standby_cluster() else 60)
     while stored('leader', 'leader') == POD and time.monotonic() < deadline:
         # The controller deletes the pods within a moment of each other.
         time.sleep(1)
@@ -340,6 +355,8 @@ def prepare():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     set_parameters(sys.argv[2:])
     try:
+        if FOLLOW.exists():
+            settings['bootstrap']['dcs'].update(json.loads(run_or_exit(sys.executable, FOLLOW, 'settings', stdout=subprocess.PIPE)))
         prepare_data()
         set_reloadable_parameters()
         share_settings()

@@ -18,6 +18,7 @@ import { addZone, ZONE_VALUES } from '../../../toolkit/server/zone';
 import { CERTIFICATE_REPORT } from '../../../toolkit/tls/checked-certificates';
 import { refuse } from '../../../validation/refuse';
 import { literal, values } from '../../../pod-parts/container-parts';
+import { ClientService } from '../../../workload/options/client-service';
 import { ReadinessModel } from '../../../workload/options/readiness-model';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
 import { hostBasedAuthentication, Logins } from '../authentication';
@@ -25,6 +26,7 @@ import { Postgresql } from '../base/postgresql';
 import { PATRONI_PROFILE } from '../base/profile';
 import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
+import { addFollowerScripts, FOLLOW_SCRIPT } from '../follower/follower-scripts';
 import { PostgresqlFailover } from '../options';
 import { logSizes, PEER_TIMEOUT, slotSize, settingsFile } from '../parameters';
 import {
@@ -133,12 +135,22 @@ export class Patroni extends Postgresql {
   public readonly supportsZones: boolean = true;
   public readonly profile = PATRONI_PROFILE;
   public readonly finishPods = confinePatroniToken;
+  public readonly standbyService: ClientService = {
+    name: 'standbys',
+    port: PORT,
+    portName: 'postgresql',
+    roleLabels: { [ROLE_LABEL]: 'replica' },
+  };
 
   protected readonly hasStandbys = true;
   protected readonly primary = { roleLabels: { [ROLE_LABEL]: 'primary' } };
 
   public continuousTasks(workload: StatefulWorkload, request: DatabaseRequest): TaskPlan[] {
     return planContinuousBackups(workload, request, this.options);
+  }
+
+  public addFollowerScripts(workload: StatefulWorkload): void {
+    addFollowerScripts(workload, this.options);
   }
 
   protected addContainers(
@@ -185,7 +197,7 @@ export class Patroni extends Postgresql {
     for (const container of containers) {
       for (const { path, volume, ...options } of mounts) container.mount(path, volume, options);
     }
-    continuous?.equipRestore(containers[0], this.options);
+    continuous?.equipRestore(containers, this.options);
     // Members read the label of a pod from the API server.
     if (request.zones?.image !== undefined) addZone(workload, containers[1], request);
     // A Patroni that hangs would not stop its server, so it gets no time for that. cdk8s-plus lacks the field.
@@ -325,6 +337,8 @@ export class Patroni extends Postgresql {
         remove_data_directory_on_rewind_failure: true,
         create_replica_methods: ['copy'],
         copy: { command: `sh ${PINNED}/create-replica.sh` },
+        // Only a standby cluster names this method.
+        source: { command: `python3 ${CONFIGURATION}/${FOLLOW_SCRIPT} copy`, no_leader: true },
         pre_promote: `sh ${PINNED}/may-promote.sh`,
         callbacks: { on_start: onRole, on_role_change: onRole },
         parameters: Object.fromEntries(all.filter(([name]) => !(name in shared))),

@@ -1,8 +1,8 @@
-# Runs Patroni with five additions. After a failed start of the server, the error of the next attempt is kept for
+# Runs Patroni with six additions. After a failed start of the server, the error of the next attempt is kept for
 # watch-member.sh. Its sessions get the options in the variable OWN_SESSION, so that no parameter of the
 # user fails its queries. In strict mode, only the standby that Patroni has chosen confirms a commit. It creates its
-# ConfigMaps in a way that a Role can limit to their names. And a primary that cannot renew its lock closes its watch of
-# the ConfigMaps.
+# ConfigMaps in a way that a Role can limit to their names. A standby cluster connects to its source with the `options` in
+# its settings. And a primary that cannot renew its lock closes its watch of the ConfigMaps.
 #
 # An open watch outlives its token and its Role. Patroni would see its own lock expire there, and fail its readiness
 # although `failsafe_mode` keeps it the primary: load_cluster_from_dcs in patroni/ha.py. Without the watch, it acts as
@@ -12,11 +12,11 @@ import contextlib, os, subprocess, sys, time
 from pathlib import Path
 
 try:
-    from patroni import psycopg
+    from patroni import global_config, psycopg
     from patroni.__main__ import main
     from patroni.dcs.kubernetes import Kubernetes, KubernetesError, k8s_client
     from patroni.ha import Ha
-    from patroni.postgresql.config import ConfigWriter
+    from patroni.postgresql.config import ConfigHandler, ConfigWriter
 except ImportError:
     os.execvp('patroni', ['patroni', *sys.argv[1:]])
 
@@ -51,12 +51,17 @@ def create_by_apply(self, namespace, body, **options):
     content = {'metadata': {'annotations': body.metadata.annotations, 'resourceVersion': created.resource_version}}
     return self.patch_namespaced_config_map(name, namespace, content, **options)
 
-connect = psycopg.connect
+connect, format_dsn, conninfo = psycopg.connect, ConfigHandler.format_dsn, ConfigHandler.primary_conninfo_params
+
+def for_host(parameters):
+    source = global_config.get_standby_cluster_config() or {}
+    is_source = parameters and 'host' in source and parameters.get('host') == source['host']
+    return {**parameters, **source.get('options', {})} if is_source else parameters
 
 # Patroni's own options come last, and win. The statement is for the names that not every release has.
 def connect_with_own_session(*args, **parameters):
     parameters['options'] = f"{os.environ['OWN_SESSION']} {parameters.get('options', '')}"
-    connection = connect(*args, **parameters)
+    connection = connect(*args, **for_host(parameters))
     if 'replication' not in parameters:
         with connection.cursor() as cursor:
             cursor.execute("""SELECT set_config(name, '0', false)
@@ -105,6 +110,8 @@ def keep_error_of_start():
         os.dup2(reader.stdin.fileno(), 2)
 
 psycopg.connect = connect_with_own_session
+ConfigHandler.format_dsn = lambda self, parameters: format_dsn(self, for_host(parameters))
+ConfigHandler.primary_conninfo_params = lambda self, member: for_host(conninfo(self, member))
 k8s_client.CoreV1Api.create_namespaced_config_map = create_by_apply
 Kubernetes.update_leader = update_leader_or_close_watch
 ConfigWriter.write_param, Ha.watch = write_param_without_star, watch_or_hurry

@@ -12,6 +12,8 @@ set +e
 scope=${PRIMARY%-0}
 # For create-replica.sh.
 fresh=$PGDATA.fresh
+# Only a database that follows another, or is followed, has this script. It can come and go.
+follow=${replicas_file%/*}/follow.py
 
 # Patroni ignores the slots that it does not need, because users have their own. It creates a lost one anew. A user may
 # lift max_slot_wal_keep_size for such a slot. Those of members keep the limit of slot-limit.sh, and with -1 also the
@@ -35,9 +37,9 @@ awaited_segment() {
     sed -nE 's/^postgres: .*startup +(waiting for|recovering) ([0-9A-F]{24}) *$/\2/p'
 }
 
-# is_removed SEGMENT succeeds only on the word of the primary of this very database.
+# is_removed SEGMENT succeeds only on the word of the primary of this very database, or of a follower's leader.
 is_removed() {
-  [ "$(ask_primary "SELECT NOT pg_is_in_recovery() AND substr(min(name), 9) > substr('$1', 9)
+  [ "$(ask_primary "SELECT (NOT pg_is_in_recovery() OR $(is_follower && echo true || echo false)) AND substr(min(name), 9) > substr('$1', 9)
     AND (SELECT ($(system_identifier) - system_identifier) % 2::numeric ^ 64 = 0 FROM pg_control_system())
     AND NOT EXISTS (SELECT FROM pg_stat_replication WHERE application_name = '$POD_NAME' AND state = 'streaming')
     FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}\$'")" = t ]
@@ -48,6 +50,8 @@ is_full() { [ -d "$PGDATA" ] && [ "$(free_kib)" -le 16384 ]; }
 
 # Another standby streams, or one with a lower ordinal has data, and then keeps them until this one streams.
 has_other_copy() {
+  # The other members of a follower are as far behind, and Patroni would copy one of them.
+  if is_follower; then [ "$(cat "$replicas_file")" = 1 ] || [ "$(ask_primary 'SELECT pg_is_in_recovery()')" = t ]; return; fi
   [ "$(ask_primary "SELECT count(*) > 0 FROM pg_stat_replication
     WHERE state = 'streaming' AND application_name ~ '^$scope-[0-9]+\$'")" = t ] && return
   for ordinal in $(seq 0 $((${POD_NAME##*-} - 1))); do
@@ -82,7 +86,7 @@ rebuild() {
   elif [ -d "$fresh" ] || has_other_copy; then
     withdraw_refusal
     echo "$POD_NAME replaces its data by a copy of the primary."
-    patronictl reinit "$scope" "$POD_NAME" --force
+    if is_follower; then python3 "$follow" discard; else patronictl reinit "$scope" "$POD_NAME" --force; fi
   else
     refuse standby-without-room
   fi
@@ -180,7 +184,7 @@ publish_refusal() {
   # That of watch-hang.sh explains all others.
   current=$(cat /dev/shm/volume-stalled 2> /dev/null) || current=${last_refusal:+$refusal}
   # The refusals of the other loops, with the most urgent first.
-  for report in "$lock_report_file" "$memory/backup-refusal" "$certificate_report_file" "$slot_report_file" "$rejection_file"; do
+  for report in "$memory/follower-refusal" "$lock_report_file" "$memory/backup-refusal" "$certificate_report_file" "$slot_report_file" "$rejection_file"; do
     if [ -z "$current" ]; then current=$(cat "$report" 2> /dev/null); fi
   done
   publish "$current"
@@ -194,10 +198,18 @@ follow_scale_down() {
   fi
 }
 
+keep_following() {
+  while true; do
+    if [ -e "$follow" ]; then python3 "$follow" watch; fi
+    sleep 5
+  done
+}
+
+keep_following &
 last_segment='' stalled_rounds=0 unmarked_rounds=0 down_rounds=0
 echo 'that of the last container' > "$published_file"
 backup_state='' backup_state_at=0
-rm -rf "$PGDATA.new" "$down_file" "$error_file"
+rm -rf "$PGDATA.new" "$memory/follower-refusal" "$down_file" "$error_file"
 while sleep 10; do
   follow_scale_down
   drop_unusable_slots

@@ -35,6 +35,9 @@ is_streaming() {
   [ "$(sql -d "host=$socket user=postgres dbname=postgres" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]
 }
 
+# Patroni keeps a copy of its shared settings on the volume.
+is_follower() { grep -qs '"standby_cluster"' "$PGDATA/patroni.dynamic.json"; }
+
 # The free space of the volume, and a query for what a base backup needs, with a fifth more for its WAL.
 free_kib() { df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }'; }
 kib_of_copy='SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database'

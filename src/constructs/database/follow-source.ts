@@ -1,0 +1,103 @@
+/** Connects a follower with the database that it follows. That changes no pod of their servers. */
+import { ApiObject } from 'cdk8s';
+import { IConstruct } from 'constructs';
+import { DatabaseParts } from './parts';
+import { FOLLOWS_ANNOTATION } from '../../manifest/follows';
+import { copiesSecretName, loginsOf } from '../accounts/declarations';
+import { asBuiltIn } from '../toolkit/base/built-in-engine';
+import { refuse } from '../validation/refuse';
+
+/** @param partsOf undefined for a construct that is no StatefulDatabase */
+export function followSource(
+  follower: DatabaseParts,
+  partsOf: (database: IConstruct) => DatabaseParts | undefined,
+): void {
+  const { scope, props, workload } = follower.servers;
+  if (props.follows?._backups) return;
+  if (props.follows === undefined) {
+    if (props.takeover) workload.metadata.addAnnotation(FOLLOWS_ANNOTATION, `takeover=${props.takeover}`);
+    return;
+  }
+  const source =
+    partsOf(props.follows._database!) ??
+    refuse(
+      scope,
+      'Source.database has no StatefulDatabase',
+      'only that can be followed',
+      'Pass the construct of the source',
+    );
+  requireSameKind(follower, source);
+  const { engine, request, workload: set } = source.servers;
+  const isApart = set.metadata.namespace !== workload.metadata.namespace;
+  asBuiltIn(engine)!.addFollowerScripts!(set);
+  const lines = [`database=${set.name}`, isApart && `namespace=${set.metadata.namespace}`, !request.tls && 'plain=yes'];
+  workload.metadata.addAnnotation(FOLLOWS_ANNOTATION, lines.filter(Boolean).join('\n'));
+
+  // In a takeover, each asks the other.
+  for (const [{ connections, pods }, { servers }] of [
+    [source, follower],
+    [follower, source],
+  ]) {
+    connections.admitServers(servers.workload);
+    pods.egress?.allowServers(servers.workload);
+  }
+  const passwords = copiesSecretName(source.accounts);
+  follower.accounts.followedSecret = isApart
+    ? source.accounts.sharePasswords(passwords, ApiObject.of(workload))
+    : passwords;
+  workload.node.addValidation({ validate: () => requireSameRoles(follower, source) });
+}
+
+/** The major version, and whether the C library is that of Alpine, which sorts text in another way. */
+const systemOf = ({ servers: { engine } }: DatabaseParts): string =>
+  `${/:(\d+)/.exec(engine.image)?.[1]}${engine.image.includes('alpine') ? '-alpine' : ''}`;
+
+function requireSameKind(follower: DatabaseParts, source: DatabaseParts): void {
+  const { scope, workload } = follower.servers;
+  const { engine, workload: set } = source.servers;
+  if (!asBuiltIn(engine)?.addFollowerScripts) {
+    refuse(
+      scope,
+      `the source ${set.name} is no PostgreSQL with failover`,
+      'only that can be followed',
+      'To copy its data once, write initialData',
+    );
+  }
+  if (systemOf(follower) !== systemOf(source)) {
+    const wrong = `the follower has the version ${systemOf(follower)}, and its source ${systemOf(source)}`;
+    refuse(scope, wrong, 'a follower has the very files of its source', 'Give both the same engine');
+  }
+  if ((set.metadata.namespace === undefined) !== (workload.metadata.namespace === undefined)) {
+    refuse(
+      scope,
+      'only one of the follower and its source has a namespace',
+      'they could not find each other',
+      'Give both charts a namespace',
+    );
+  }
+  if (follower.accounts.credentials!.isGenerated !== source.accounts.credentials!.isGenerated) {
+    const why = 'a follower has the passwords of its source';
+    refuse(
+      scope,
+      'only one of the follower and its source has credentials',
+      why,
+      'Give both a Secret with the same passwords, or neither',
+    );
+  }
+}
+
+function requireSameRoles(follower: DatabaseParts, source: DatabaseParts): string[] {
+  const [wanted, present] = [follower, source].map(({ accounts }) => [
+    ...accounts.databases.map(({ name }) => `the database '${name}'`),
+    ...loginsOf(accounts).map(({ user }) => `the login '${user}'`),
+  ]);
+  const missing = wanted.find((each) => !present.includes(each));
+  if (missing === undefined) return [];
+  const wrong = `the follower declares ${missing}, and its source does not`;
+  return refuse(
+    follower.servers.scope,
+    wrong,
+    'a follower takes no writes, so it cannot create it',
+    'Declare it for both',
+  );
+}

@@ -1,0 +1,30 @@
+/** The annotations of a PostgreSQL that follows another. The servers read and write them too. */
+import type { JsonObject } from './json';
+import { annotationOf } from './metadata';
+
+/** On the StatefulSet: a line `NAME=VALUE` for each field of `Follows`. */
+export const FOLLOWS_ANNOTATION = 'cdk8s-stateful/follows';
+
+/** On the pod of the standby leader: `at=SECONDS lag=SECONDS`, from the last answer of the source. */
+export const FOLLOWING_ANNOTATION = 'cdk8s-stateful/following';
+
+export interface Follows {
+  /** The name of a source that is a database. */
+  readonly database?: string;
+  /** The namespace of that database, if it is another. */
+  readonly namespace?: string;
+  /** The place of a source that is a bucket. */
+  readonly place?: string;
+  readonly history?: string;
+  /** `planned` or `after-loss`. */
+  readonly takeover?: string;
+}
+
+export function readFollows(set: JsonObject): Follows {
+  const lines = annotationOf(set, FOLLOWS_ANNOTATION)?.split('\n') ?? [];
+  return Object.fromEntries(lines.map((line) => line.split(/=(.*)/s, 2)));
+}
+
+/** Whether the database is meant to take no writes. */
+export const isFollower = ({ database, place, takeover }: Follows): boolean =>
+  (database ?? place) !== undefined && takeover === undefined;
