@@ -87,6 +87,20 @@ export const FOLLOWER_REFUSALS: readonly Refusal[] = [
     ...WAITING,
   },
   {
+    id: 'takeover-awaits-replay',
+    problem: 'This follower is not promoted until it has replayed the WAL in $source.',
+    steps: [
+      {
+        text: 'Read the log of the server. If the replay is paused, raise the parameter that it names.',
+        command: 'kubectl logs $POD_NAME -c postgresql --tail=20',
+      },
+      {
+        text: 'If the bucket lacks a segment, take the key of that bucket away. The follower is then promoted without the later writes.',
+      },
+    ],
+    ...WAITING,
+  },
+  {
     id: 'takeover-without-data',
     problem: 'The program has a takeover, and this database has no data with which it could take over.',
     steps: [

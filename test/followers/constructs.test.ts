@@ -55,6 +55,7 @@ const following = (props: string, ofSource = ''): string =>
   `const a = declare(chart, { ${ofSource} }); const b = declare(other, { follows: Source.database(a), ${props} });`;
 const OWN = "credentials: Credentials.fromSecretName('passwords')";
 const OF_BUCKET = 'follows: Source.backups(bucket)';
+const MANY = "engine: Engine.postgresql({ version: '17', parameters: { max_connections: '500' } })";
 const MARIADB = "engine: Engine.mariadb({ version: '11.8' })";
 
 test.each([
@@ -66,6 +67,13 @@ test.each([
   ['is no PostgreSQL with failover', following('', MARIADB), following('')],
   ['Give both the same engine', following("engine: Engine.postgresql({ version: '18' })"), following('')],
   ['Give both the same engine', following("engine: Engine.postgresql({ version: '17-alpine' })"), following('')],
+  ['Give both the same engine', following("engine: Engine.postgresql({ version: '17-bookworm' })"), following('')],
+  ["Write max_connections: '500'", following('', MANY), following(MANY, MANY)],
+  [
+    'Write backups',
+    `declare(other, { ${OF_BUCKET}, takeover: Takeover.PLANNED })`,
+    `declare(other, { ${OF_BUCKET}, takeover: Takeover.PLANNED, ...west })`,
+  ],
   ['the same passwords, or neither', following(OWN), following(OWN, OWN)],
   ['Leave initialData out', following('initialData: InitialData.fromBackups(bucket)'), following('')],
   [

@@ -113,13 +113,30 @@ test('after the loss of the source, the follower takes over, and the source foll
   expect(await moved.lacking(had)).toEqual([]);
   old.cluster.bringBack('orders-0', 'orders-1', 'orders-2');
   await old.catchesUp(moved.writes);
-  expect(await old.isPrimary()).toBe(false);
+  expect([await old.isPrimary(), old.writes.filter(({ time }) => time > since)]).toEqual([false, []]);
+});
+
+test('a source that has returned with its old manifests, and taken writes, is replaced by a copy', async () => {
+  await old.cluster.rolledOut('orders');
+  const pods = moved.servers.map(({ name }) => name);
+  await moved.cluster.powerOff(...pods);
+  const app = new App();
+  moved.declare(app, { follows: Source.database(old.declare(app, { takeover: Takeover.AFTER_LOSS })) });
+  old.apply(app);
+  await old.moreWrites();
+  moved.cluster.bringBack(...pods);
+  await moved.moreWrites();
+  moved.apply(app);
+  await old.moreWrites();
+  await moved.catchesUp(old.writes);
+  await moved.cluster.rolledOut('orders');
+  expect(await moved.isPrimary()).toBe(false);
 });
 
 test('without its former source, it is an ordinary database with failover', async () => {
-  moved.apply(program(moved));
-  await moved.cluster.settled('orders');
-  await moved.cluster.delete(await moved.leader());
-  await moved.moreWrites();
-  expect(await moved.lacking(moved.writes)).toEqual([]);
+  old.apply(program(old));
+  await old.cluster.settled('orders');
+  await old.cluster.delete(await old.leader());
+  await old.moreWrites();
+  expect(await old.lacking(old.writes)).toEqual([]);
 });

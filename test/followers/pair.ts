@@ -5,6 +5,7 @@ import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { ask } from '../engines/postgresql/sql';
 import { Cluster } from '../nodes/cluster';
+import { applyWithJobs } from '../refusals/advice';
 
 const WRITE = `trap exit TERM; while true; do
   id=$(timeout 10 psql -XAtqw -c 'INSERT INTO rows DEFAULT VALUES RETURNING id' 2> /dev/null) && echo "$id $(date +%s.%N)"
@@ -45,7 +46,7 @@ export class Side {
   public apply(app: App): void {
     const before = this.objects;
     this.objects = Chart.of(app.node.findChild(this.cluster.namespace)).toJson();
-    this.cluster.apply(this.objects);
+    applyWithJobs(this.cluster, this.objects);
     this.cluster.prune(before, this.objects);
   }
 

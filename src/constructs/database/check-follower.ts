@@ -34,6 +34,14 @@ export function checkFollower(where: Construct, name: string, props: StatefulDat
     refuse(where, 'a follower has initialData', 'its data come from its source', 'Leave initialData out');
   }
   if (takeover !== undefined) checkTakeover(where, takeover, follows);
+  if (takeover === Takeover.PLANNED && props.backups === undefined) {
+    refuse(
+      where,
+      'there is Takeover.PLANNED, and no backups',
+      'the source hands over to the database whose backups it follows',
+      'Write backups: Backups.toBucket(bucket)',
+    );
+  }
   if (follows?._backups) checkBackups(where, name, follows._backups, props);
 }
 

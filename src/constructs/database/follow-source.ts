@@ -48,9 +48,8 @@ export function followSource(
   workload.node.addValidation({ validate: () => requireSameRoles(follower, source) });
 }
 
-/** The major version, and whether the C library is that of Alpine, which sorts text in another way. */
-const systemOf = ({ servers: { engine } }: DatabaseParts): string =>
-  `${/:(\d+)/.exec(engine.image)?.[1]}${engine.image.includes('alpine') ? '-alpine' : ''}`;
+/** The major version, and the system, whose C library decides the order of text in indexes. */
+const systemOf = ({ servers: { engine } }: DatabaseParts): string => engine.image.replace(/^.*:(\d+)[\d.]*/, '$1');
 
 function requireSameKind(follower: DatabaseParts, source: DatabaseParts): void {
   const { scope, workload } = follower.servers;
@@ -66,6 +65,12 @@ function requireSameKind(follower: DatabaseParts, source: DatabaseParts): void {
   if (systemOf(follower) !== systemOf(source)) {
     const wrong = `the follower has the version ${systemOf(follower)}, and its source ${systemOf(source)}`;
     refuse(scope, wrong, 'a follower has the very files of its source', 'Give both the same engine');
+  }
+  const [own, needed] = [follower, source].map(({ servers }) => asBuiltIn(servers.engine)!.standbyLimits!);
+  const low = Object.keys(needed).find((name) => own[name] < needed[name]);
+  if (low !== undefined) {
+    const wrong = `the follower has a ${low} of ${own[low]}, and its source ${needed[low]}`;
+    refuse(scope, wrong, 'its replay would pause', `Write ${low}: '${needed[low]}' in the parameters of its engine`);
   }
   if ((set.metadata.namespace === undefined) !== (workload.metadata.namespace === undefined)) {
     refuse(

@@ -12,7 +12,7 @@ import { readSidecar } from '../../subject/volume-backups';
 import { ordinalsOf } from '../controller/run';
 
 const THROUGH_FOLLOWER = [
-  'keep the old database, and add the new one with follows: Source.database(old), and the same databases and roles',
+  'keep the old database, and add the new one with follows: Source.database(old), and the same databases, roles, replicas and backups',
   'when diagnose says that it has caught up, move follows to the old one, and the clients to the new one',
   'remove the old one in a later merge',
 ];
@@ -46,7 +46,7 @@ export function stepsToReplaceVolumes(
       const pod = `${set.name}-${ordinal}`;
       const claims = templates.map((template) => `${template}-${pod}`).join(' ');
       return {
-        words: `when all servers are ready, delete ${claims} and ${pod}, which copies the others to a new volume`,
+        words: `when all servers are ready, annotate ${claims} with ${RELEASE_ANNOTATION}=true, and delete it and ${pod}, which copies the others to a new volume`,
         commands: [
           until(
             kubectl(

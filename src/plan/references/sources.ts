@@ -25,5 +25,20 @@ export function findSource(
   if (name === undefined) return undefined;
   return live[version]
     .mentioning(['StatefulSet'], undefined, name)
-    .find((other) => (other.name !== set.name || other.namespace !== set.namespace) && namesSource(set, other));
+    .find((other) => !isSame(other, set) && namesSource(set, other));
+}
+
+export const isSame = (a: WrittenObject, b: WrittenObject): boolean => a.name === b.name && a.namespace === b.namespace;
+
+/** The other followers of the same source that are no followers after the change. */
+export function findRivals(follower: WrittenObject, { live }: Surroundings): WrittenObject[] {
+  const sourceOf = ({ raw, namespace: own }: WrittenObject): string => {
+    const { database, namespace = own, place } = readFollows(raw);
+    return place ?? `${namespace}/${database}`;
+  };
+  return live.before
+    .mentioning(['StatefulSet'], undefined, 'follows')
+    .filter((other) => !isSame(other, follower) && sourceOf(other) === sourceOf(follower))
+    .flatMap(({ kind, namespace, name }) => live.after.find(kind, namespace, name) ?? [])
+    .filter((other) => !takesNoWrites(other));
 }

@@ -95,7 +95,7 @@ import { changedResource, unknownChanges } from './operators/changed';
 import { createdResource, keptResource, removedResource } from './operators/new-and-removed';
 import { withPreparations } from '../recipes/steps';
 import { type Consequence, HEADLINES } from '../report';
-import { changedFollower, newFollower } from './database/followers';
+import { changedFollower, newFollower, returningSource } from './database/followers';
 import { contendedClaim } from './claims/contended-claim';
 import { configuration, newNeeds, podSecurity, syncOrder } from './pods/dependencies';
 import type { SetChange } from '../changes/set-change';
@@ -165,6 +165,7 @@ const RULES: readonly Rule[] = [
   // The protection of data.
   newFollower,
   changedFollower,
+  returningSource,
   lostProtection,
   becomesDisposable,
   objectRule(stoppedBackups),

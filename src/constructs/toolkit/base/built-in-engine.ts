@@ -60,6 +60,9 @@ export abstract class BuiltInEngine extends DatabaseEngine {
   /** For an engine that can replay a WAL archive. */
   public archiveSupport?(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport;
 
+  /** The parameters that a follower needs at least as high as its source. */
+  public readonly standbyLimits?: { readonly [name: string]: number };
+
   /** Adds the scripts that both a follower and its source need. It changes no pod, and may be called again. */
   public addFollowerScripts?(workload: StatefulWorkload): void;
 

@@ -1,12 +1,13 @@
 /** A PostgreSQL begins to follow another, or takes over from it. */
+import { applicationsOf } from './other-database';
 import { isFollower, readFollows } from '../../../manifest/follows';
-import type { WrittenObject } from '../../../manifest/objects';
+import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { declaredReplicas } from '../../../manifest/workloads';
 import { readDatabase } from '../../../subject/database';
 import type { Surroundings } from '../../changes/surroundings';
-import { findSource, namesSource, takesNoWrites } from '../../references/sources';
+import { findRivals, findSource, isSame, namesSource, takesNoWrites } from '../../references/sources';
 import type { Consequence, Detail } from '../../report';
-import { breaks, detail, warning } from '../details';
+import { breaks, detail, detailIf, listed, warning } from '../details';
 import { ruleFor } from '../rule';
 
 const changes = (...details: Detail[]): Consequence => ({
@@ -28,24 +29,51 @@ function sourceName({ raw }: WrittenObject): string {
 const CHECK_LAG = 'run diagnose, and merge when the follower is no more than a few seconds behind';
 const PLANNED = 'the source stops its writes, and this database is promoted when it has all of them';
 
-function wayToTakeOver(follower: WrittenObject): Detail {
-  const isOfBucket = readFollows(follower.raw).place !== undefined;
+function wayToTakeOver(before: WrittenObject, after: WrittenObject): Detail {
+  const isOfBucket = readFollows(before.raw).place !== undefined;
+  const handOver = `let ${sourceName(before)} follow ${isOfBucket ? 'the backups of ' : ''}this database in the same merge`;
+  if (readFollows(after.raw).takeover !== undefined)
+    return detail('instead', `${handOver}, or remove it if it is lost`);
   return detail(
     'instead',
-    isOfBucket
-      ? 'keep follows, and add takeover: Takeover.PLANNED. Let the source follow the backups of this database in the same merge'
-      : `move follows to ${sourceName(follower)} in the same merge, so that it follows this database`,
-    `if the source is lost, write takeover: Takeover.AFTER_LOSS${isOfBucket ? '' : ' in place of follows'}, and remove the source or let it follow`,
+    isOfBucket ? `keep follows, add takeover: Takeover.PLANNED, and ${handOver}` : handOver,
+    `if the source is lost, write takeover: Takeover.AFTER_LOSS${isOfBucket ? '' : ' in place of follows'}, and remove the source`,
   );
+}
+
+/** What the writes have in the former primary, and not in the new one. */
+function describeWeaker(former: WrittenObject | undefined, next: WrittenObject): Detail[] {
+  if (former === undefined) return [];
+  const [had, has] = [former, next].map(({ raw }) => readDatabase(raw)?.continuousBackups);
+  const [before, after] = [former, next].map(({ raw }) => declaredReplicas(raw) ?? 1);
+  return [
+    had && !has && `the backups: only ${former.name} has them, so no later write can be restored`,
+    had?.encryption && has && !has.encryption && 'the encryption of the backups',
+    after < before && `servers: ${former.name} has ${before}, and this database ${after}`,
+  ].flatMap((text) => (text ? detail('loses', text) : []));
 }
 
 function promoted(before: WrittenObject, after: WrittenObject, surroundings: Surroundings): Consequence {
   const { place, takeover } = readFollows(after.raw);
   const [name, source] = [sourceName(before), findSource(before, 'after', surroundings)];
   if (source !== undefined && !takesNoWrites(source) && declaredReplicas(source.raw) !== 0) {
-    const why = `${name} can still take writes, so there would be two primaries. The servers refuse while they know that`;
-    return failing('is promoted beside its source', detail('takeover', why), wayToTakeOver(before));
+    const effect = takeover === 'after-loss' ? 'there can be two primaries' : 'this database is not promoted';
+    return failing(
+      'takes over from a source that writes',
+      detail('takeover', `${name} can still take writes, so ${effect}`),
+      wayToTakeOver(before, after),
+    );
   }
+  const [rival] = findRivals(before, surroundings);
+  if (rival !== undefined) {
+    const why = `${rival.namespace}/${rival.name} takes over from ${name} too, so there can be two primaries`;
+    return failing(
+      'takes over beside another follower',
+      detail('takeover', why),
+      detail('instead', 'let one take over, and the others follow it'),
+    );
+  }
+  const weaker = describeWeaker(findSource(before, 'before', surroundings), after);
   if (takeover === 'after-loss') {
     const lost =
       place === undefined
@@ -53,6 +81,7 @@ function promoted(before: WrittenObject, after: WrittenObject, surroundings: Sur
         : 'the writes that are not in the bucket, usually those of the last minute,';
     return warning('follows', [
       detail('takeover', `it is promoted with what it has, once ${name} is silent: ${lost} are lost`),
+      ...weaker,
       detail(
         'first',
         'make sure that the source cannot start again with its old manifests, or there are two primaries',
@@ -64,14 +93,18 @@ function promoted(before: WrittenObject, after: WrittenObject, surroundings: Sur
   // The bucket of the source has no word of the takeover, unless this database goes on reading it.
   if (!isAnswered || (readFollows(before.raw).place !== undefined && place === undefined)) {
     const why = `nothing shows that ${name} hands over, so this database goes on taking no writes`;
-    return failing('is not promoted', detail('takeover', why), wayToTakeOver(before));
+    return failing('is not promoted', detail('takeover', why), wayToTakeOver(before, after));
   }
+  if (weaker.length > 0)
+    return failing('is weaker than its source', ...weaker, detail('instead', 'give it the same in an earlier merge'));
   return changes(
     detail('takeover', PLANNED),
     detail('first', CHECK_LAG),
-    ...(source === undefined
-      ? [detail('then', 'in the program of the source, write follows: Source.backups with the bucket of this database')]
-      : []),
+    ...detailIf(
+      source === undefined,
+      'then',
+      'in the program of the source, write follows: Source.backups with the bucket of this database',
+    ),
   );
 }
 
@@ -87,18 +120,24 @@ function demoted(before: WrittenObject, after: WrittenObject, surroundings: Surr
       detail('takeover', 'it hands its last writes over through its own backups, and has none'),
       detail('instead', 'keep its backups'),
     );
-  const wasFollowed = earlier !== undefined && namesSource(earlier, before);
-  const isAfterLoss = [earlier, successor].some((each) => each && readFollows(each.raw).takeover === 'after-loss');
   if (successor !== undefined && !takesNoWrites(successor)) {
-    if (isAfterLoss)
+    if ([earlier, successor].some((each) => each && readFollows(each.raw).takeover === 'after-loss'))
       return warning('follows', [detail('follows', `${name}: it discards its own writes that this database lacks`)]);
-    if (wasFollowed) return changes(detail('follows', `${name}, which takes over: this database takes no more writes`));
+    // A follower of a bucket has to go on reading it.
+    const asking = isOfBucket ? successor : earlier;
+    if (asking !== undefined && namesSource(asking, before)) {
+      const handover = detail('follows', `${name}, which takes over: this database takes no more writes`);
+      const staying = applicationsOf(after, 'after', surroundings).map(kindAndName);
+      return staying.length === 0
+        ? changes(handover)
+        : warning('follows', [handover, detail('clients', `${listed(staying)} can only read from then on`)]);
+    }
   }
   if (isOfBucket)
     return failing(
       'stops taking writes',
       detail('follows', `${name}: it stops taking writes at once, and these files show no follower that takes over`),
-      detail('first', 'give its follower takeover: Takeover.PLANNED. Then accept this change'),
+      detail('first', 'give its follower takeover: Takeover.PLANNED beside follows. Then accept this change'),
     );
   return failing(
     'cannot follow',
@@ -106,6 +145,28 @@ function demoted(before: WrittenObject, after: WrittenObject, surroundings: Surr
     detail('instead', 'add the follower as a new database, and swap the two in a later merge'),
   );
 }
+
+/** A database starts again, and another one has taken over after a loss. Only a bucket tells from which source. */
+export const returningSource = ruleFor(['created', 'updated'], (change): Consequence | undefined => {
+  const { manifest: set, replicas } = change.after;
+  const own = readDatabase(set.raw);
+  const starts = replicas > 0 && (change.kind === 'created' || change.before.replicas === 0);
+  if (!starts || own?.engine !== 'postgresql' || takesNoWrites(set)) return undefined;
+  const successor = change.surroundings.live.after.mentioning(['StatefulSet'], undefined, 'follows').find((other) => {
+    const { place, takeover } = readFollows(other.raw);
+    if (takeover !== 'after-loss' || isSame(other, set)) return false;
+    return place === undefined
+      ? own.databases.some((name) => readDatabase(other.raw)?.databases.includes(name))
+      : namesSource(other, set);
+  });
+  if (successor === undefined) return undefined;
+  const why = `${successor.namespace}/${successor.name} has taken over after a loss. If that was the loss of this database, there are two primaries`;
+  return failing(
+    'may be a second primary',
+    detail('takeover', why),
+    detail('instead', 'let this database follow it. If the two are unrelated, remove that takeover first'),
+  );
+});
 
 export const newFollower = ruleFor(['created'], ({ after: { manifest } }) => {
   if (readFollows(manifest.raw).takeover !== undefined)
@@ -125,7 +186,13 @@ export const changedFollower = ruleFor(['updated', 'unchanged'], (change): Conse
   const { surroundings } = change;
   if (!isFollower(next)) {
     const isForced = old.takeover === 'planned' && next.takeover === 'after-loss';
-    return isFollower(old) || isForced ? promoted(before, after, surroundings) : undefined;
+    if (isFollower(old) || isForced) return promoted(before, after, surroundings);
+    const isEnded = old.takeover !== undefined && next.takeover === undefined;
+    return isEnded
+      ? changes(
+          detail('first', 'check with diagnose that it takes writes: a takeover that still waits ends with this merge'),
+        )
+      : undefined;
   }
   if (!isFollower(old)) return demoted(before, after, surroundings);
   if (sourceName(before) !== sourceName(after) || old.history !== next.history)
@@ -133,6 +200,18 @@ export const changedFollower = ruleFor(['updated', 'unchanged'], (change): Conse
       detail('follows', `${sourceName(after)}: that works only if it continues the data of ${sourceName(before)}`),
     ]);
   const [was, is] = (['before', 'after'] as const).map((version) => findSource(after, version, surroundings));
+  if (
+    is !== undefined &&
+    readDatabase(is.raw)?.upgradesFrom !== undefined &&
+    was &&
+    !readDatabase(was.raw)?.upgradesFrom
+  )
+    return warning('follows', [
+      detail(
+        'follows',
+        `${sourceName(after)}, which is upgraded: this copy gets no more writes. Replace it afterwards`,
+      ),
+    ]);
   return was !== undefined && is === undefined
     ? warning('follows', [
         detail('follows', `${sourceName(after)}, which goes away: this copy stays read-only, and gets no more writes`),

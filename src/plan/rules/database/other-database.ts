@@ -66,14 +66,14 @@ function isContinued({ from, to, names }: Switch, surroundings: Surroundings): b
 /** These connect to an empty database too. */
 const TOOLS = /exporter|admin|bouncer|proxy|backup/;
 
-function hadClients(database: WrittenObject, surroundings: Surroundings): boolean {
-  const network = clusterNetwork('before', surroundings);
+export function applicationsOf(database: WrittenObject, version: Version, surroundings: Surroundings): WrittenObject[] {
+  const network = clusterNetwork(version, surroundings);
   const isUser = (client: WrittenObject): boolean =>
     ['Deployment', 'StatefulSet', 'DaemonSet'].includes(client.kind) &&
     !podSpec(client.raw).containers.every(({ image = '' }) => TOOLS.test(image)) &&
     databaseName(readTemplate(client)) === '' &&
     usesOf(client, network).some((use) => use.database && identityOf(use.database) === identityOf(database));
-  return possibleClients(database, network).some(isUser);
+  return possibleClients(database, network).filter(isUser);
 }
 
 /** `empty` and `filled` follow from the manifests. A team can have copied the data by hand, which is `not known`. */
@@ -96,7 +96,7 @@ function contentsOf({ client, from, to, names }: Switch, surroundings: Surroundi
       !used.some((name) => copied.includes(name));
     return isOtherName ? 'empty' : 'filled';
   }
-  return old === undefined || !hadClients(old, surroundings) ? 'empty' : 'not known';
+  return old === undefined || applicationsOf(old, 'before', surroundings).length === 0 ? 'empty' : 'not known';
 }
 
 function compareOwn(old: OwnDatabase, next: OwnDatabase): Detail[] {

@@ -26,7 +26,7 @@ import { Postgresql } from '../base/postgresql';
 import { PATRONI_PROFILE } from '../base/profile';
 import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
-import { addFollowerScripts, FOLLOW_SCRIPT } from '../follower/follower-scripts';
+import { addFollowerScripts, FOLLOW_SCRIPT, standbyLimitsOf } from '../follower/follower-scripts';
 import { PostgresqlFailover } from '../options';
 import { logSizes, PEER_TIMEOUT, slotSize, settingsFile } from '../parameters';
 import {
@@ -135,6 +135,7 @@ export class Patroni extends Postgresql {
   public readonly supportsZones: boolean = true;
   public readonly profile = PATRONI_PROFILE;
   public readonly finishPods = confinePatroniToken;
+  public readonly standbyLimits = standbyLimitsOf(this.options);
   public readonly standbyService: ClientService = {
     name: 'standbys',
     port: PORT,

@@ -1,14 +1,14 @@
-# Runs Patroni with six additions. After a failed start of the server, the error of the next attempt is kept for
+# Runs Patroni with seven additions. After a failed start of the server, the error of the next attempt is kept for
 # watch-member.sh. Its sessions get the options in the variable OWN_SESSION, so that no parameter of the
 # user fails its queries. In strict mode, only the standby that Patroni has chosen confirms a commit. It creates its
 # ConfigMaps in a way that a Role can limit to their names. A standby cluster connects to its source with the `options` in
-# its settings. And a primary that cannot renew its lock closes its watch of the ConfigMaps.
+# its settings. It replaces postgresql.conf in one step. And a primary that cannot renew its lock closes its watch of the ConfigMaps.
 #
 # An open watch outlives its token and its Role. Patroni would see its own lock expire there, and fail its readiness
 # although `failsafe_mode` keeps it the primary: load_cluster_from_dcs in patroni/ha.py. Without the watch, it acts as
 # it does while the API server is down. Patroni makes the same call after a conflict, and then opens a new watch.
 
-import contextlib, os, subprocess, sys, time
+import contextlib, os, subprocess, sys, threading, time
 from pathlib import Path
 
 try:
@@ -69,7 +69,7 @@ def connect_with_own_session(*args, **parameters):
                 WHERE current_setting(name, true) IS NOT NULL""")
     return connection
 
-write_param, watch = ConfigWriter.write_param, Ha.watch
+write_param, open_file, watch = ConfigWriter.write_param, ConfigWriter.__enter__, Ha.watch
 hurry_until = 0
 
 # Without a standby, Patroni writes `*`, so that a base backup or a subscriber would confirm commits. No pod can have
@@ -80,6 +80,15 @@ def write_param_without_star(self, name, value):
         hurry_until = time.monotonic() + 15 if value == '*' else 0
         value = 'no_standby_is_synchronous' if value == '*' else value
     write_param(self, name, value)
+
+# A reload can write the file while a server starts. That server would run without any of its settings.
+def open_beside(self):
+    self.target, self._filename = self._filename, f'{self._filename}.{threading.get_ident()}'
+    return open_file(self)
+
+def close_and_replace(self, error, *_):
+    self._fd.close()
+    os.remove(self._filename) if error else os.replace(self._filename, self.target)
 
 # After a promotion, commits wait for the round in which Patroni chooses a standby. True begins that round at once.
 def watch_or_hurry(self, timeout):
@@ -115,6 +124,7 @@ ConfigHandler.primary_conninfo_params = lambda self, member: for_host(conninfo(s
 k8s_client.CoreV1Api.create_namespaced_config_map = create_by_apply
 Kubernetes.update_leader = update_leader_or_close_watch
 ConfigWriter.write_param, Ha.watch = write_param_without_star, watch_or_hurry
+ConfigWriter.__enter__, ConfigWriter.__exit__ = open_beside, close_and_replace
 # multiprocessing imports this file again.
 if __name__ == '__main__':
     with contextlib.suppress(OSError):

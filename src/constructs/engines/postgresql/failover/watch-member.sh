@@ -39,9 +39,11 @@ awaited_segment() {
 
 # is_removed SEGMENT succeeds only on the word of the primary of this very database, or of a follower's leader.
 is_removed() {
-  [ "$(ask_primary "SELECT (NOT pg_is_in_recovery() OR $(is_follower && echo true || echo false)) AND substr(min(name), 9) > substr('$1', 9)
+  # The source of a follower can have a standby with the name of this pod.
+  if is_follower; then follows=true; else follows=false; fi
+  [ "$(ask_primary "SELECT ($follows OR NOT pg_is_in_recovery()) AND substr(min(name), 9) > substr('$1', 9)
     AND (SELECT ($(system_identifier) - system_identifier) % 2::numeric ^ 64 = 0 FROM pg_control_system())
-    AND NOT EXISTS (SELECT FROM pg_stat_replication WHERE application_name = '$POD_NAME' AND state = 'streaming')
+    AND ($follows OR NOT EXISTS (SELECT FROM pg_stat_replication WHERE application_name = '$POD_NAME' AND state = 'streaming'))
     FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}\$'")" = t ]
 }
 

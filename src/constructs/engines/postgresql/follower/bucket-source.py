@@ -1,7 +1,7 @@
 # A source that is a history of continuous backups. Needs own-members.py.
 #
-# The two databases cannot ask each other. So the one that gives up does so at once, and leaves its last position in the
-# bucket. It never leads again without a takeover of its own.
+# The two databases cannot ask each other. So the one that gives up does so at once, and leaves its last position and its
+# successor in the bucket. It never leads again without a takeover of its own.
 
 class BucketSource:
     # A primary that takes writes archives a segment each minute.
@@ -24,18 +24,16 @@ class BucketSource:
         return {'restore_command': fetch if self.history else 'false', 'history': self.history}
 
     def choose(self):
-        done = self.run('choose', stdout=subprocess.PIPE)
-        return done.stdout.strip() if done.returncode == 0 else None
+        self.history = self.history or self.run('choose', stdout=subprocess.PIPE).stdout.strip() or None
+        return self.history
 
     def copy_to(self, folder):
-        self.history = self.history or self.choose()
-        return self.history is not None and self.run('copy', self.history, folder).returncode == 0
+        return self.choose() is not None and self.run('copy', self.history, folder).returncode == 0
 
     def read(self, pause):
         if time.monotonic() >= self.read_at + pause:
             self.read_at = time.monotonic()
-            self.history = self.history or self.choose()
-            done = self.history and self.run('describe', self.history, stdout=subprocess.PIPE)
+            done = self.choose() and self.run('describe', self.history, stdout=subprocess.PIPE)
             self.found = json.loads(done.stdout) if done and done.returncode == 0 else None
         return self.found
 
@@ -43,17 +41,17 @@ class BucketSource:
         sealed = seal(state, own)
         return sealed if sealed == state or self.run('hand-over', str(own['position'])).returncode == 0 else state
 
-    def take_over(self, wish, state, own, found):
+    def take_over(self, wish, state, own, found, is_paused):
         if found and own['position'] in found['handovers']:
             return {'term': state['term'] + 1}, None
         if wish['takeover'] == 'planned':
             return state, 'offer'
         if found and time.time() < found['arrival'] + self.SILENCE:
             return state, 'loss'
-        # With a gap in the WAL, or without the bucket, the replay comes no further.
-        if (found and self.position >= found['end']) or time.monotonic() > self.moved_at + 20:
-            return {'term': state['term'] + 1}, None
-        return state, None
+        rest = found['end'] - self.position if found else 1
+        # The last segment can end within a record.
+        is_over = time.monotonic() > self.moved_at + 20 and rest < 2**25 and not is_paused
+        return ({'term': state['term'] + 1}, None) if rest <= 0 or is_over else (state, 'rest')
 
     def step(self, wish, state, server):
         own = describe_members(server, state)
@@ -65,7 +63,7 @@ class BucketSource:
         state = self.hand_over({**state, 'source': self.name}, own)
         found = self.read(0 if wish.get('takeover') else 20)
         if not wish.get('follows'):
-            return *self.take_over({'takeover': 'planned', **wish}, state, own, found), found and found['end']
+            return *self.take_over({'takeover': 'planned', **wish}, state, own, found, server['is_paused']), found and found['end']
         if found is None:
             return state, 'history' if self.history is None else 'source', None
         if server['position'] < found['begin']:

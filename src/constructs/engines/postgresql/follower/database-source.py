@@ -47,11 +47,16 @@ class DatabaseSource:
             self.alive_at = time.monotonic()
         return time.monotonic() > self.alive_at + self.SILENCE
 
+    def ask_leader(self, identifier):
+        peer = self.ask('read-write')
+        return peer and {**peer, 'has_same_data': peer['identifier'] == identifier}
+
     # Returns the next state, what it waits for, and how far the WAL of the source goes.
     def step(self, wish, state, server):
-        peer = self.ask('read-write')
+        if is_outdated(state):
+            return state, 'replay', None
+        peer = self.ask_leader(server['identifier'])
         if peer:
-            peer['has_same_data'] = peer['identifier'] == server['identifier']
             peer['is_caught_up'] = peer['is_receiving'] and server['position'] - peer['position'] < 2**26
         is_after_loss = wish.get('takeover') == 'after-loss'
         own = {**describe_members(server, state), 'is_source_lost': is_after_loss and self.is_lost()}

@@ -4,7 +4,7 @@
 # `choose` prints the history to follow. `describe HISTORY` prints its range of WAL as JSON.
 # `copy HISTORY DIRECTORY` restores its newest backup. `get HISTORY NAME PATH` is the restore_command.
 # `can-hand-over` succeeds if the own bucket has nearly all WAL. `hand-over POSITION` uploads the rest, and then a file
-# whose name has the position.
+# whose name has the position and the successor.
 #
 # Values: pinned, libc_file, and those of own-history.sh.
 
@@ -16,6 +16,9 @@
 #include ../continuous/c-library.sh
 # The segments have 16 MiB.
 position_of() { echo $((0x$(echo "$1" | cut -c 9-16) * 0x100000000 + 0x$(echo "$1" | cut -c 23-24) * 0x1000000)); }
+
+# mark_of backups|source prints a checksum of that place, without the address of its store, which may differ by cluster.
+mark_of() { grep -sE '^repo1-(path|s3-bucket|gcs-bucket|azure-container)=' "$configuration/$1.ini" | sha256sum | cut -c 1-12; }
 
 # The source can have the same place as this database.
 other_histories() {
@@ -40,15 +43,19 @@ describe() {
   entries=$(pgbackrest repo-ls "$archive")
   last_file=$(last_wal_file "$1")
   [ -n "$last_file" ] || { echo "The history $1 has no WAL." >&2; exit 1; }
-  first_file=$(pgbackrest repo-ls --filter='^[0-9A-F]{24}-' "$archive/$(echo "$entries" | grep -xE '[0-9A-F]{16}' | head -n 1)" | head -n 1)
+  for folder in $(echo "$entries" | grep -xE '[0-9A-F]{16}'); do
+    first_file=$(pgbackrest repo-ls --filter='^[0-9A-F]{24}-' "$archive/$folder")
+    if [ -n "$first_file" ]; then break; fi
+  done
   arrival=$(pgbackrest repo-ls --output=json "$last_file" | sed 's/.*"time":\([0-9]*\).*/\1/')
   last=$(position_of "$(segment_in "$last_file")")
-  handovers=$(echo "$entries" | awk -F . -v last="$last" '$1 == "handover" && $2 > last { print $2 }' | paste -s -d , -)
+  handovers=$(echo "$entries" | awk -F . -v last="$last" -v own="$(mark_of backups)" '
+    $1 == "handover" && $2 > last && $3 "" == own { print $2 }' | paste -s -d , -)
   # A later history of the same namespace is that of the same database, after a restore or an upgrade.
   is_superseded=$(echo "$histories" | with_backups | awk -v name="$1" -v namespace="${1%%_*}_" '
     $3 == name { exit } index($3, namespace) == 1 { found = 1 } END { print found ? "true" : "false" }')
   printf '{"begin":%s,"end":%s,"arrival":%s,"handovers":[%s],"is_superseded":%s}\n' \
-    "$(position_of "${first_file:-000000000000000000000000}")" $((last + 0x1000000)) "$arrival" "$handovers" "$is_superseded"
+    "$(position_of "$(echo "$first_file" | head -n 1)")" $((last + 0x1000000)) "$arrival" "$handovers" "$is_superseded"
 }
 
 require_same() { [ "$1" = "$2" ] || { echo "The backups need $1, and the image has $2." >&2; exit 1; }; }
@@ -69,8 +76,9 @@ hand_over() {
     begin=$(position_of "${file##*/}")
     if [ "$begin" -gt "$(position_of "$uploaded")" ] && [ "$begin" -lt "$1" ]; then upload "$file"; fi
   done
-  echo "$1" > "$memory/handover.$1"
-  upload "$memory/handover.$1"
+  handover=$memory/handover.$1.$(mark_of source)
+  echo "$1" > "$handover"
+  upload "$handover"
 }
 
 case $1 in

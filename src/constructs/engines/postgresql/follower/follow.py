@@ -63,7 +63,7 @@ def write_state(shared, state, source, wish):
 
 # The source's copy of its shared settings would make a primary of this member.
 def copy_from(source, target):
-    new = Path(f'{DATA}.new')
+    new = Path(f'{DATA}.copying')
     shutil.rmtree(new, ignore_errors=True)
     new.parent.mkdir(parents=True, exist_ok=True)
     if not source.copy_to(new):
@@ -85,21 +85,39 @@ def discard():
     shutil.rmtree(old)
 
 # An init container has no probe, so it exits after five minutes: only then does its refusal reach the pod's status.
-def copy():
-    source = find_source(read_wish(), read_shared())
+def repeat(attempt, awaited, source):
     deadline = time.monotonic() + 300
-    print(f'Copying {source.name}.', flush=True)
-    while not copy_from(source, DATA):
-        explain('history' if getattr(source, 'history', '') is None else 'source', source)
+    while not attempt():
+        explain(awaited, source)
         if time.monotonic() > deadline:
             sys.exit(1)
         time.sleep(5)
     clear_refusal()
 
+def copy():
+    source = find_source(read_wish(), read_shared())
+    print(f'Copying {source.name}.', flush=True)
+    repeat(lambda: copy_from(source, DATA), 'source', source)
+
+# A lost primary that returns must not take a single write.
+def step_aside_before_start(wish, source):
+    def edit(annotations, shared):
+        state = state_in(shared)
+        if 'source' not in state and (aside := step_aside(wish, state, source.ask_leader(annotations.get('initialize')))):
+            write_state(shared, aside, source, wish)
+
+    edit_config(edit)
+
 def print_settings():
     wish, shared = read_wish(), {}
     if wish['follows']:
-        write_state(shared, {'term': 0, 'source': wish['follows']}, find_source(wish, {}), wish)
+        source = find_source(wish, {})
+        # A restored backup needs the WAL of its history before any member can lead.
+        if 'place' in wish and POD == os.environ['PRIMARY'] and not read_shared():
+            repeat(source.choose, 'history', source)
+        if 'database' in wish:
+            step_aside_before_start(wish, source)
+        write_state(shared, {'term': 0, 'source': wish['follows']}, source, wish)
         del shared['postgresql']
     elif 'takeover' in wish and not read_shared() and not (DATA / CACHE).exists():
         refuse('takeover-without-data')
@@ -122,6 +140,16 @@ def repair_cache(shared):
         if is_wrong and (DATA / 'postmaster.pid').exists():
             new.write_text(json.dumps(shared))
             new.replace(cache)
+
+# Patroni first gets the time to rewind.
+def keep_term(state, source):
+    if 'source' not in state and state['term'] != term_of_data() and (DATA / 'postmaster.pid').exists():
+        TERM_FILE.write_text(str(state['term']))
+    elif is_outdated(state):
+        time.sleep(30)
+        if is_outdated(state) and copy_from(source, Path(f'{DATA}.fresh')):
+            print(f'{POD} replaces its data by a copy of {source.name}.', flush=True)
+            discard()
 
 # Returns whether a takeover is under way.
 def lead(wish, shared, source, report):
@@ -156,11 +184,14 @@ def watch():
                 repair_cache(shared)
             # The times that a source has measured count only for one wish.
             source, wished = find_source(wish, shared, source if wish == wished else None), wish
-            if shared and stored('leader', 'leader') == POD:
+            is_leader = shared and stored('leader', 'leader') == POD
+            if is_leader:
                 is_urgent = lead(wish, shared, source, report) and not REPORT_FILE.exists()
             else:
-                source = None
                 report.withdraw()
+            if shared:
+                keep_term(state_in(shared), source)
+            source = source if is_leader else None
         except OSError as error:
             print(f'follow.py tries again: {error}', file=sys.stderr, flush=True)
             time.sleep(10)

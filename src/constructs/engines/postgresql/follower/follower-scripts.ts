@@ -26,6 +26,18 @@ export const BEHIND_SESSION = 'cdk8s-stateful-follower-behind';
 export const logsInByCertificate = ({ follows, generatedCredentials }: DatabaseRequest): boolean =>
   follows?._backups !== undefined && generatedCredentials === true;
 
+/** With Patroni's defaults: https://www.postgresql.org/docs/current/hot-standby.html#HOT-STANDBY-ADMIN */
+const LIMITS = {
+  max_connections: 100,
+  max_locks_per_transaction: 64,
+  max_prepared_transactions: 0,
+  max_wal_senders: 10,
+  max_worker_processes: 8,
+};
+
+export const standbyLimitsOf = ({ parameters = {} }: PostgresqlOptions): { [name: string]: number } =>
+  Object.fromEntries(Object.entries(LIMITS).map(([name, value]) => [name, Number(parameters[name] ?? value)]));
+
 export function addFollowerScripts(workload: StatefulWorkload, { failover, upgradeFrom }: PostgresqlOptions): void {
   if (failover?.image !== undefined) {
     const why = 'the Patroni of another image may not keep a follower apart from the standbys of its source';

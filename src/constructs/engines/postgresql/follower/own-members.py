@@ -6,6 +6,7 @@ PARAMETER = 'cdk8s_stateful.takeover'
 FACTS = f"""SELECT json_build_object('is_primary', NOT pg_is_in_recovery(),
     'identifier', (SELECT system_identifier::text FROM pg_control_system()),
     'position', CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END - '0/0',
+    'is_paused', CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END,
     'is_receiving', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
     'state', nullif(current_setting('{PARAMETER}', true), '')::json,
     'standbys', (SELECT json_object_agg(application_name, replay_lsn - '0/0') FROM pg_stat_replication WHERE state = 'streaming'))::jsonb"""
@@ -13,6 +14,16 @@ FACTS = f"""SELECT json_build_object('is_primary', NOT pg_is_in_recovery(),
 def facts_in(rows):
     facts = json.loads(rows[0]) if rows else None
     return facts and {**facts, 'state': facts['state'] or NO_STATE, 'standbys': facts['standbys'] or {}}
+
+# Each database that takes writes notes its term in its data, so each copy of them has it too. Timelines cannot tell: a
+# lost primary that has returned may have used the same number.
+TERM_FILE = DATA / 'cdk8s-stateful-term'
+
+def term_of_data():
+    return int(TERM_FILE.read_text() or 0) if TERM_FILE.exists() else 0
+
+def is_outdated(state):
+    return (DATA / 'postmaster.pid').exists() and term_of_data() < state.get('needs_term', 0)
 
 def is_fenced(facts, state):
     return facts is not None and not facts['is_primary'] and facts['state']['term'] == state['term']

@@ -15,6 +15,7 @@ def explain(awaited, source):
         'follower': lambda: refuse('takeover-awaits-follower', **words),
         'archive': lambda: refuse('takeover-awaits-archive', **words),
         'offer': lambda: refuse('takeover-awaits-source', **words),
+        'rest': lambda: refuse('takeover-awaits-replay', **words),
         'loss': lambda: refuse('takeover-source-writes', **words),
     }[awaited]()
 

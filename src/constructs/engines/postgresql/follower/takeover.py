@@ -21,13 +21,17 @@ def is_offered(state, own, peer):
     theirs = peer['state']
     return theirs.get('offer') and theirs['source'] == own['name'] and theirs['term'] > state['term'] and 'position' in theirs
 
+# If the other one was promoted after the loss of this one, only data from its term on can follow it.
+def step_aside(wish, state, peer):
+    is_replaced = peer and peer['has_same_data'] and peer['is_primary'] and peer['state']['term'] > state['term']
+    return is_replaced and {'term': peer['state']['term'], 'source': wish['follows'], 'needs_term': peer['state']['term']}
+
 def give_up(wish, state, own, peer):
     if peer is None:
         return state, 'source'
+    if aside := step_aside(wish, state, peer):
+        return aside, None
     theirs = peer['state']
-    # The other one was promoted after the loss of this one.
-    if peer['has_same_data'] and peer['is_primary'] and theirs['term'] > state['term']:
-        return {'term': theirs['term'], 'source': wish['follows']}, None
     if not peer['has_same_data'] or theirs.get('source') != own['name']:
         return state, 'other-data'
     if theirs.get('asks') and peer['is_caught_up'] and own['stream']:
@@ -49,7 +53,7 @@ def keep_following(wish, state, own, peer):
     if is_offered(state, own, peer) and 'asks' in theirs:
         return offer_to(state['source'], theirs['term'], position=theirs['position']), None
     if peer['is_primary'] and peer['has_same_data'] and theirs['term'] >= state['term']:
-        return {'term': theirs['term'], 'source': state['source']}, None
+        return {**{key: value for key, value in state.items() if key not in ('offer', 'position')}, 'term': theirs['term']}, None
     return state, None
 
 def take_over(wish, state, own, peer):
