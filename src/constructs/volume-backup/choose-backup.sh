@@ -1,7 +1,7 @@
 # Chooses the backup that a pod restores. Needs snapshots.sh.
 #
 # Variables: NAMESPACE, REPLICAS, and if the user has named them, MEMBER_DATA (same or own), FROM_NAMESPACE and UNTIL.
-# Also uses the functions query and list_backups.
+# Also uses the functions query, list_backups and refuse.
 
 # choose ORDINAL NAMESPACE sets `id`, `members`, `newest`, `owner` and `rank`, which are empty without a backup. A later
 # backup has a higher rank. It exits if the choice is in doubt.

@@ -21,7 +21,12 @@ export function findSource(
   { live }: Surroundings,
 ): WrittenObject | undefined {
   const { database, place } = readFollows(set.raw);
-  const name = database ?? /([^/]+)\.pgbackrest$/.exec(place ?? '')?.[1];
+  const name =
+    database ??
+    place
+      ?.split('/')
+      .at(-1)!
+      .replace(/\.pgbackrest$/, '');
   if (name === undefined) return undefined;
   return live[version]
     .mentioning(['StatefulSet'], undefined, name)

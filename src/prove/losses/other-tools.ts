@@ -48,7 +48,14 @@ function hasVelero({ namespace, objects, isMounted }: ToolClaim, manifests: Mani
   });
 }
 
-const BACKS_UP = /\b(?:restic\b.*\sbackup|kopia\b.*\ssnapshot create|borg\b.*\screate)\s/;
+const COMMANDS = [
+  [/\brestic\b/, ' backup '],
+  [/\bkopia\b/, ' snapshot create '],
+  [/\bborg\b/, ' create '],
+] as const;
+
+const backsUp = (command: string): boolean =>
+  COMMANDS.some(([program, words]) => program.test(command) && command.includes(words));
 
 /** The directories that a container names in a command that takes a backup, and those of its local repositories. */
 function pathsOf({ image = '', command, args = [], env = [] }: Container): {
@@ -56,7 +63,7 @@ function pathsOf({ image = '', command, args = [], env = [] }: Container): {
   repositories: string[];
 } {
   const text = [...(command ?? [image]), ...args].join(' ').replace(/\\\n/g, ' ').replace(/#.*/g, '');
-  const commands = text.split(/[\n;|&]/).filter((each) => each.length < 2000 && BACKS_UP.test(each));
+  const commands = text.split(/[\n;|&]/).filter(backsUp);
   const words = commands
     .filter((each) => !/--dry-run|\s-n\s|--exclude|\s-e\s/.test(each))
     .flatMap((each) => each.split(/[\s'"=]+/));
