@@ -231,7 +231,7 @@ test('certificateNames and clientHost return the names of the Services', () => {
   expect(db.certificateNames).toEqual(['*.db-headless', 'db-read-write', 'db-read-only']);
   expect(db.clientHost('read-write')).toBe('db-read-write');
   expect(() => db.clientHost('client')).toThrow(
-    "test/db: the engine postgresql has no Service 'client': clients could not resolve the name. Write one of read-write, read-only.",
+    "test/db: the engine postgresql has no Service 'client': clients could not resolve the name. Write one of read-write, read-only, standbys.",
   );
 });
 

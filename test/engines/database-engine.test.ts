@@ -71,11 +71,15 @@ const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim'
 test.each<[string, Partial<StatefulDatabaseProps>, string]>([
   ['certificates', { tlsSecretName: 'certificate' }, 'test/db: the engine etcd does not support certificates'],
   ['metrics', { metrics: true }, 'test/db/Workload: the engine etcd has no exporter'],
-  ['a backup', { backups: Backups.toClaim(claim) }, 'test/db/Workload: the engine etcd has no backup of its own'],
+  [
+    'a backup',
+    { backups: Backups.toClaim(claim) },
+    'test/db/Workload: backups goes to a PVC: volumes are backed up only to a bucket',
+  ],
   [
     'a restore',
     { initialData: InitialData.fromBackupsInClaim(claim, { file: 'x' }) },
-    'test/db/Workload: the engine etcd cannot restore a backup by itself',
+    'test/db/Workload: initialData names a file, a PVC or a server',
   ],
 ])('an option that the engine does not support is refused: %s', (_case, props, message) => {
   expect(() => database(props)).toThrow(message);
