@@ -21,7 +21,7 @@ afterEach(() => process.chdir(before));
 
 test.each(PROGRAMS.filter((each) => !isTest(each)))('program %# of $page', ({ page, text }) => {
   const objects = objectsOfProgram(text);
-  expect(objects.map(({ kind }) => kind)).toContain('StatefulSet');
+  expect(objects.map(({ kind }) => kind)).toContain(text.includes('new VolumeBackups') ? 'Deployment' : 'StatefulSet');
   expect(refusals('1.34', objects)).toEqual([]);
   if (page.startsWith('reference/engines/')) {
     // Only the clients can reach the servers.

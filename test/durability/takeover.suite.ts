@@ -17,7 +17,7 @@ test('a takeover and its revert keep each write, and end with the primary that t
 
 test.each([
   ['the follower has all WAL', " and peer['state']['position'] == own['position']", '', 'BEHIND'],
-  ['the source has stopped', " and own['fenced_term'] == state['term']", '', 'TWO'],
+  ['the source has stopped', " and own['fenced_term'] == state['term']", '', 'BEHIND'],
   ['an offer is used once', " and theirs['term'] > state['term'] and 'position'", " and 'position'", 'TWO'],
   ['an offer can be given back', "if is_offered(state, own, peer) and 'asks' in theirs", 'if False', 'STUCK'],
 ])('the search notices if nothing checks that %s', (_, guard, instead, finding) => {

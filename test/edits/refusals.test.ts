@@ -56,6 +56,14 @@ const CAUSES = {
     continuous-backup-missing continuous-histories-differ continuous-other-image continuous-restore-fails
     continuous-wal-incomplete continuous-backup-needed continuous-volume-full pgbackrest-not-copied
     continuous-backup-aborted`,
+  'the files, the command or the bucket of a workload with backups': `files-not-readable immutable-path-missing
+    snapshot-disk-full snapshot-empty snapshot-failed snapshot-not-started volume-backup-elsewhere volume-backup-in-doubt
+    volume-backup-members volume-backup-not-found volume-backup-owners volume-backups-missing volume-backups-passphrase
+    volume-backups-restic volume-backups-silent volume-backups-stranger volume-half-restored volume-not-writable
+    volume-written-meanwhile`,
+  'the other database of a follower, whose edits test/followers plans': `follower-history-ended follower-history-unknown
+    follower-other-data follower-source-unreachable follower-stalled takeover-awaits-archive takeover-awaits-follower
+    takeover-awaits-replay takeover-awaits-source takeover-source-writes takeover-without-data`,
   'the source of an import':
     'import-file-unusable import-url-unusable import-databases-differ import-obstacles import-failed',
   'the content of an image or a Secret':
