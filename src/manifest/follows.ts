@@ -8,6 +8,10 @@ export const FOLLOWS_ANNOTATION = 'cdk8s-stateful/follows';
 /** On the pod of the standby leader: `at=SECONDS lag=SECONDS`, from the last answer of the source. */
 export const FOLLOWING_ANNOTATION = 'cdk8s-stateful/following';
 
+/** The names of the sessions that the leader of a follower holds for the alerts. */
+export const STOPPED_SESSION = 'cdk8s-stateful-not-following';
+export const BEHIND_SESSION = 'cdk8s-stateful-follower-behind';
+
 export interface Follows {
   /** The name of a source that is a database. */
   readonly database?: string;

@@ -3,7 +3,7 @@ import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { expectFiring, type Series } from './shared/promtool';
 import { backupClaim } from './shared/synthesized';
 import { ALERT_SESSION } from '../../src/constructs/engines/postgresql/continuous/continuous-backups';
-import { BEHIND_SESSION, STOPPED_SESSION } from '../../src/constructs/engines/postgresql/follower/follower-scripts';
+import { BEHIND_SESSION, STOPPED_SESSION } from '../../src/manifest/follows';
 import { SECTIONS } from '../../src/constructs/alerts/runbook';
 import {
   Backups,

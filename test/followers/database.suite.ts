@@ -1,4 +1,4 @@
-/** Goal: a follower in another namespace follows through faults, takes over under writes, and hands back. Each test goes on from the last. */
+/** Goal: a follower in another namespace and storage class follows through faults, takes over under writes, and hands back. Each test goes on from the last. */
 import { App } from 'cdk8s';
 import { expectHandover, now, Side } from './pair';
 import { Source, Takeover } from '../../src';
@@ -21,7 +21,7 @@ function merge(primary: Side, follower: Side): void {
 }
 
 beforeAll(async () => {
-  [old, moved] = [new Side({ replicas: 3 }), new Side({})];
+  [old, moved] = [new Side({ replicas: 3 }), new Side({ storageClassName: 'expanding' })];
   for (const { cluster } of [old, moved]) cluster.enforcesPolicies = true;
   old.apply(program(old));
   await old.createTable();

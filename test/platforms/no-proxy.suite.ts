@@ -11,7 +11,7 @@ import { temporaryFolder } from '../cli/fake';
 import { authority } from '../engines/shared/authority';
 
 const folder = temporaryFolder();
-const STORE = sourceOf('postgresql/failover/store.py').replace('/var/run/secrets/kubernetes.io/serviceaccount', '.');
+const STORE = sourceOf('postgresql/server/store.py').replace('/var/run/secrets/kubernetes.io/serviceaccount', '.');
 
 test.each([
   ['kubernetes-api.sh', 'sh', `${sourceOf('scripts/library/kubernetes-api.sh')}\napi pods`],

@@ -29,7 +29,6 @@ import { hostBasedAuthentication, Logins, userNameMaps } from '../authentication
 import { postgresqlSettings } from '../client-settings';
 import { ContainerParts } from '../container-parts';
 import { BUCKET_FILES, ContinuousBackups } from '../continuous/continuous-backups';
-import { FOLLOWER_FILES, followBucket, logsInByCertificate } from '../follower/follower-scripts';
 import { unmetNeeds } from '../needs';
 import { PostgresqlOptions } from '../options';
 import { MAX_WAL_SENDERS, memorySizes, reservedConnections, scratchSettings, settings } from '../parameters';
@@ -130,8 +129,7 @@ export abstract class Postgresql extends BuiltInEngine {
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
     const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf', PARAMETERS_KEY];
     if (continuous) liveFiles.push(...BUCKET_FILES);
-    if (this.hasStandbys) liveFiles.push('pg_ident.conf', ...FOLLOWER_FILES);
-    followBucket(workload, request);
+    liveFiles.push(...this.furtherLiveFiles());
     const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
     for (const container of containers) {
       container.mount(directories.mount, data);
@@ -204,7 +202,7 @@ export abstract class Postgresql extends BuiltInEngine {
     return postgresqlAccounts(workload, request, this.options);
   }
 
-  private logins(workload: StatefulWorkload, request: DatabaseRequest): Logins {
+  protected logins(workload: StatefulWorkload, request: DatabaseRequest): Logins {
     const { restore, generatedCredentials } = request;
     const { superuserAccess = !generatedCredentials } = this.options;
     return {
@@ -213,8 +211,6 @@ export abstract class Postgresql extends BuiltInEngine {
       backupRole: !superuserAccess,
       localReplication: this.hasStandbys,
       anyUser: workload.securityContext.user !== this.securityContext.user,
-      memberName: logsInByCertificate(request) ? workload.name : undefined,
-      takesOver: request.takeover !== undefined,
     };
   }
 
@@ -227,6 +223,11 @@ export abstract class Postgresql extends BuiltInEngine {
 
   /** The files of the ConfigMap that these containers run. */
   protected abstract scripts(): { [name: string]: string };
+
+  /** Further files of the ConfigMap that running servers load. */
+  protected furtherLiveFiles(): string[] {
+    return [];
+  }
 
   /** Files of the ConfigMap that only the pods of another mode mount. */
   protected filesOfOtherPods(): { [name: string]: string } {

@@ -9,7 +9,7 @@ import {
 import { Driver } from '../../../model/options/connect-options';
 import { script } from '../../../scripts/script';
 import { ALERT_SESSION } from '../continuous/continuous-backups';
-import { BEHIND_SESSION, STOPPED_SESSION } from '../follower/follower-scripts';
+import { BEHIND_SESSION, STOPPED_SESSION } from '../../../../manifest/follows';
 import { PORT } from '../paths';
 
 /** prometheus-community/postgres_exporter: collector/pg_replication*.go, pg_stat_database.go and queries.go */

@@ -18,8 +18,8 @@
 
 import base64, contextlib, hashlib, logging, shutil, signal, socket
 
-#include store.py
-#include follow-primary.py
+#include ../server/store.py
+#include ../server/follow-primary.py
 #include strict-mode.py
 
 FIRST = os.environ['PRIMARY']

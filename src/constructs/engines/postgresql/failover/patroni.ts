@@ -26,7 +26,14 @@ import { Postgresql } from '../base/postgresql';
 import { PATRONI_PROFILE } from '../base/profile';
 import { ContainerParts } from '../container-parts';
 import { planContinuousBackups } from '../continuous/continuous-tasks';
-import { addFollowerScripts, FOLLOW_SCRIPT, standbyLimitsOf } from '../follower/follower-scripts';
+import {
+  addFollowerScripts,
+  FOLLOW_SCRIPT,
+  FOLLOWER_FILES,
+  followBucket,
+  logsInByCertificate,
+  standbyLimitsOf,
+} from '../follower/follower-scripts';
 import { PostgresqlFailover } from '../options';
 import { logSizes, PEER_TIMEOUT, slotSize, settingsFile } from '../parameters';
 import {
@@ -152,6 +159,20 @@ export class Patroni extends Postgresql {
 
   public addFollowerScripts(workload: StatefulWorkload): void {
     addFollowerScripts(workload, this.options);
+  }
+
+  public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
+    super.addTo(workload, request);
+    followBucket(workload, request);
+  }
+
+  protected logins(workload: StatefulWorkload, request: DatabaseRequest): Logins {
+    const memberName = logsInByCertificate(request) ? workload.name : undefined;
+    return { ...super.logins(workload, request), memberName, takesOver: request.takeover !== undefined };
+  }
+
+  protected furtherLiveFiles(): string[] {
+    return ['pg_ident.conf', ...FOLLOWER_FILES];
   }
 
   protected addContainers(

@@ -12,8 +12,8 @@
 
 import contextlib, io, shutil
 
-#include ../failover/store.py
-#include ../failover/follow-primary.py
+#include ../server/store.py
+#include ../server/follow-primary.py
 #include takeover.py
 #include own-members.py
 #include database-source.py

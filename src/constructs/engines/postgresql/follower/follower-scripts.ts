@@ -1,6 +1,11 @@
 /** The scripts and the annotation by which PostgreSQL follows another database. See follow.py. */
 import { CERTIFICATES_VOLUME } from '../../../../manifest/annotations';
-import { FOLLOWING_ANNOTATION, FOLLOWS_ANNOTATION } from '../../../../manifest/follows';
+import {
+  BEHIND_SESSION,
+  FOLLOWING_ANNOTATION,
+  FOLLOWS_ANNOTATION,
+  STOPPED_SESSION,
+} from '../../../../manifest/follows';
 import { MAX_LAG_SECONDS } from '../../../model/contract/engine-profile';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../../scripts/script';
@@ -17,10 +22,6 @@ import { CERTIFICATES, PORT, REPLICAS_FILE } from '../paths';
 export const FOLLOW_SCRIPT = 'follow.py';
 const BUCKET_SCRIPT = 'follow-bucket.sh';
 export const FOLLOWER_FILES = [FOLLOW_SCRIPT, BUCKET_SCRIPT];
-
-/** The names of the sessions that the leader of a follower holds for the alerts. */
-export const STOPPED_SESSION = 'cdk8s-stateful-not-following';
-export const BEHIND_SESSION = 'cdk8s-stateful-follower-behind';
 
 /** A follower of a bucket does not know the generated passwords of its source. */
 export const logsInByCertificate = ({ follows, generatedCredentials }: DatabaseRequest): boolean =>

@@ -8,7 +8,7 @@
 
 import shutil, signal
 
-#include ../failover/store.py
+#include ../server/store.py
 
 OLD, NEW = os.environ['OLD_RELEASE'], os.environ['NEW_RELEASE']
 VOLUME = Path(os.environ['VOLUME'])
