@@ -1,9 +1,10 @@
 /** The scripts in the manifests of all variants of all engines. */
+import { Cron, Size } from 'cdk8s';
 import { ENGINES } from '.';
 import { Script, scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { sourceOf } from '../../projenrc/scripts';
-import { Engine } from '../../src';
+import { Backups, Bucket, Engine, InitialData, StatefulWorkload } from '../../src';
 import { manifestsOf, orders } from '../connections/clients';
 
 export const VARIANTS = ENGINES.flatMap(variantsOf);
@@ -17,7 +18,17 @@ const OF_APPLICATIONS = [Engine.postgresql({ version: '17' }), Engine.mysql({ ve
     }),
   ),
 );
-export const ALL = [...VARIANTS.map(({ objects }) => objects), ...OF_APPLICATIONS].flatMap((objects) =>
+const OF_VOLUMES = manifestsOf((chart) => {
+  const bucket = Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store' });
+  const set = new StatefulWorkload(chart, 'set', {
+    replicas: 1,
+    securityContext: { user: 1000, fsGroup: 1000 },
+    backups: Backups.toBucket(bucket, { command: ['save'], verify: { schedule: Cron.weekly() } }),
+    initialData: InitialData.fromBackups(bucket),
+  });
+  set.addContainer({ image: 'web:1' }).mount('/data', set.addClaim('data', { storage: Size.gibibytes(1) }));
+});
+export const ALL = [...VARIANTS.map(({ objects }) => objects), ...OF_APPLICATIONS, OF_VOLUMES].flatMap((objects) =>
   scriptsIn(objects),
 );
 export const SCRIPTS = [...new Map(ALL.map((each) => [each.text, each])).values()].map((each) => ({

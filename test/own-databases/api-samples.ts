@@ -11,10 +11,24 @@ const claim = (name: string) => `PersistentVolumeClaim.fromClaimName(chart, '${n
 const BUCKET = "Bucket.s3({ name: 'bucket', region: 'eu', secretName: 'store' })";
 const ofMysql = (program: string) => program.replace("postgresql({ version: '17'", "mysql({ version: '8.4'");
 const TLS = "tlsSecretName: 'tls'";
+const withVolume = (props = '', code = '') =>
+  workload(
+    `replicas: 1, securityContext: { user: 1000, fsGroup: 1000 }, ${props}`,
+    `container.mount('/data', set.addClaim('data', { storage: Size.gibibytes(1) })); ${code}`,
+  );
+const withClient = (options: string) =>
+  workload(
+    '',
+    `set.addContainer({ name: 'admin', image: 'admin:1', portNumber: 2 });
+    const api = new Deployment(chart, 'api', { containers: [{ name: 'first', image: 'api:1' }, { name: 'sample', image: 'other:1' }] });
+    set.connect(api, { portNumber: 80, ${options} })`,
+  );
+const OF_VOLUME = `Backups.toBucket(${BUCKET}, { immutablePaths: ['/data'] })`;
 
 /** `FIELD` stands for the field that is tried. */
 export const USES: { readonly [struct: string]: string } = {
   AccountsOptions: database('accounts: { FIELD }'),
+  AddressVariables: withClient("variables: { host: 'HOST', FIELD }"),
   AnyStatefulSetOptions: `new GuardPolicies(chart, 'guards');
     for (const name of ['a', 'b']) new StatefulSet(chart, name, { metadata: { name }, containers: [{ image: 'app:1', portNumber: 80 }] });
     AnyStatefulSet.require(chart, { guarantees: [Guarantee.keepsVolumes()], name: 'a', FIELD })`,
@@ -81,6 +95,7 @@ export const USES: { readonly [struct: string]: string } = {
   S3BucketOptions: database(
     "backups: Backups.toBucket(Bucket.s3({ name: 'bucket', region: 'eu', secretName: 'store', FIELD }))",
   ),
+  SourceBackupsOptions: database(`follows: Source.backups(${BUCKET}, { FIELD })`),
   SqlMigrationOptions: withShop("shop.addSqlMigration({ files: { 'a.sql': 'SELECT 1' }, FIELD })"),
   StatefulWorkloadProps: workload('FIELD'),
   TaskScheduling: database('accounts: { scheduling: { FIELD } }'),
@@ -89,6 +104,12 @@ export const USES: { readonly [struct: string]: string } = {
   UrlOptions: withShop("shop.connect(api, { url: 'URL', FIELD })"),
   VariableNames: withShop("shop.connect(api, { containers: ['first'], variables: { host: 'HOST', FIELD } })", TLS),
   VerifyOptions: database(`backups: Backups.toBucket(${BUCKET}, { verify: { schedule: Cron.daily(), FIELD } })`),
+  VolumeBackupOptions: withVolume(`backups: Backups.toBucket(${BUCKET}, { command: ['save'], FIELD })`),
+  VolumeBackupsProps: withVolume(
+    '',
+    `new VolumeBackups(chart, 'backups', { workload: set, backups: Backups.toBucket(${BUCKET}, { command: ['save'] }), FIELD })`,
+  ),
+  WorkloadConnectOptions: withClient("url: 'URL', FIELD"),
   VolumeClaimTemplateOptions: workload(
     '',
     "container.mount('/data', set.addClaim('data', { storage: Size.gibibytes(1), FIELD }))",
@@ -103,6 +124,9 @@ export const OTHER_USES: { readonly [field: string]: string } = {
   withoutTls: withShop('shop.connect(api, { tls: false, FIELD })'),
   'ApplicationOptions.tls': withShop('shop.connect(api, { FIELD })'),
   'ConnectionSecretOptions.tls': withShop("shop.addConnectionSecret('login', { caFile: '/ca.crt', FIELD })"),
+  'SourceBackupsOptions.history': database(`follows: Source.backups(${BUCKET}, { FIELD })`),
+  'StatefulWorkloadProps.backups': withVolume('FIELD'),
+  'StatefulWorkloadProps.initialData': withVolume('FIELD'),
   wholeServer: `${database("engine: Engine.valkey({ version: '9.1' })")} db.addDatabase('shop', { wholeServer: false, FIELD })`,
 };
 
@@ -117,6 +141,13 @@ export const VALUES: { readonly [key: string]: string } = {
   'Access': 'Access.READ_ONLY',
   'AntiAffinity': 'AntiAffinity.NONE',
   'ApiObjectMetadata': "{ labels: { sample: 'a' } }",
+  'AddressVariables': "{ host: 'SAMPLE' }",
+  'Backups': OF_VOLUME,
+  'InitialData': `InitialData.fromBackups(${BUCKET})`,
+  'MemberData': 'MemberData.SAME',
+  'dataPath': "'/data/db'",
+  'immutablePaths': "['/data/files']",
+  'SourceBackupsOptions.history': "'shop_17_3fa2b1c9'",
   'Bucket': "Bucket.s3({ name: 'sample', region: 'eu', secretName: 'store' })",
   'ClaimRetention': 'ClaimRetention.DELETE',
   'ConditionalSettings': "{ env: { SAMPLE: 'a' } }",
@@ -193,6 +224,7 @@ export const EXEMPT: { readonly [key: string]: string } = {
   'DatabaseRequest': CUSTOM,
   'DatabaseTask': CUSTOM,
   'MaintenanceTask': CUSTOM,
+  'VolumeBackupsProps.workload': 'each use has it',
   'ProofOptions': 'it changes no manifest',
   'StatefulWorkloadProps.kubernetes': 'it only chooses the checks of synthesis',
 };

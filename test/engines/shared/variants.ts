@@ -10,6 +10,7 @@ import {
   Driver,
   Engine,
   InitialData,
+  Source,
   StatefulDatabase,
   StatefulDatabaseProps,
   Zones,
@@ -72,7 +73,9 @@ function continuousVariants(descriptor: Descriptor): Variant[] {
     ...plain(descriptor, { options: {} }),
     initialData: InitialData.fromArchive({ bucket }),
   });
+  const following = synthesize({ ...plain(descriptor, { options: {} }), follows: Source.backups(bucket) });
   return [
+    { name: 'postgresql, failover, follower', objects: following },
     { name: 'postgresql, failover, continuous backups', objects },
     { name: 'postgresql, failover, from an archive', objects: replaying },
   ];
