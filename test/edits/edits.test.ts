@@ -31,7 +31,10 @@ function membersOf(type: string): string[] {
 }
 
 test('each property of a database has a row', () => {
-  expect(['engine', ...Object.keys(PROPERTIES)].sort()).toEqual(membersOf('StatefulDatabaseProps'));
+  // An edit of the last two concerns a second database, so test/followers/checker.test.ts has their plans.
+  expect(['engine', ...Object.keys(PROPERTIES), 'follows', 'takeover'].sort()).toEqual(
+    membersOf('StatefulDatabaseProps'),
+  );
 });
 
 test.each(ENGINES)('each option of $name has a row', ({ name }) => {

@@ -9,7 +9,9 @@ const inLanguage = (ending: string) => SCRIPTS.filter(({ origin = '.sh' }) => or
 function forShellcheck(each: Script): string {
   const usesLibrary = each.text.includes('library.sh'); // Its own first line has that, too.
   const names = usesLibrary ? each.siblings['library.sh'].match(/^\w+(?==)/gm)! : [];
-  return `#!/bin/${shellOf(each)}\n${names.map((name) => `export ${name}\n`).join('')}${joinLines(each.text).replace(/^\. .*\/library\.sh"$/m, '')}`;
+  // POSIX has had this option since 2024, and ShellCheck does not know that.
+  const text = joinLines(each.text).replace('ulimit -d ', 'ulimit ');
+  return `#!/bin/${shellOf(each)}\n${names.map((name) => `export ${name}\n`).join('')}${text.replace(/^\. .*\/library\.sh"$/m, '')}`;
 }
 
 test('ShellCheck finds nothing', () => {

@@ -48,7 +48,7 @@ back_up_one() {
   for address in ${known:-$newcomers}; do
     echo "Asking $address for a backup."
     ask "$address" "back-up/$history/all" || continue
-    for address in $newcomers; do ask "$address" "join/$history/all" || true; done
+    for newcomer in $newcomers; do ask "$newcomer" "join/$history/all" || true; done
     return 0
   done
   has_failed=true

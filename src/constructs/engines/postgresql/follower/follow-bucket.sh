@@ -9,6 +9,7 @@
 # Values: pinned, libc_file, and those of own-history.sh.
 
 . "$pinned/library.sh"
+here=$pinned
 #include ../continuous/own-history.sh
 #include ../continuous/histories.sh
 #include ../continuous/choose-history.sh
@@ -67,6 +68,11 @@ copy() {
   require_same "$(cat "$2/$libc_file")" "$(c_library)"
 }
 
+fail_upload() {
+  if [ "$1" = "$other_checksum" ]; then echo "The bucket has the segment ${2##*/} with other contents." >&2; fi
+  exit 1
+}
+
 hand_over() {
   use_own_history
   last_file=$(last_wal_file "$history")
@@ -74,7 +80,7 @@ hand_over() {
   for file in "$PGDATA"/pg_wal/????????????????????????; do timeline=$(echo "${file##*/}" | cut -c 1-8); done
   for file in "$PGDATA/pg_wal/$timeline"????????????????; do
     begin=$(position_of "${file##*/}")
-    if [ "$begin" -gt "$(position_of "$uploaded")" ] && [ "$begin" -lt "$1" ]; then upload "$file"; fi
+    if [ "$begin" -gt "$(position_of "$uploaded")" ] && [ "$begin" -lt "$1" ]; then upload "$file" || fail_upload "$?" "$file"; fi
   done
   handover=$memory/handover.$1.$(mark_of source)
   echo "$1" > "$handover"
