@@ -406,7 +406,7 @@ test.each(OF_FOLLOWER)('a follower without a primary, and with the session %s, f
     storage: Size.gibibytes(10),
     metrics: true,
     metricsClients: [],
-    follows: Source.backups(Bucket.s3({ name: 'backups', secretName: 'store' })),
+    follows: Source.backups(Bucket.s3({ name: 'backups', region: 'eu-central-1', secretName: 'store' })),
   });
   const server = 'namespace="shop", pod="orders-0", service="orders-metrics"';
   const series = {
