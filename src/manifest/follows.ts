@@ -1,4 +1,5 @@
 /** The annotations of a PostgreSQL that follows another. The servers read and write them too. */
+import { parseAssignments } from './assignments';
 import type { JsonObject } from './json';
 import { annotationOf } from './metadata';
 
@@ -12,6 +13,9 @@ export const FOLLOWING_ANNOTATION = 'cdk8s-stateful/following';
 export const STOPPED_SESSION = 'cdk8s-stateful-not-following';
 export const BEHIND_SESSION = 'cdk8s-stateful-follower-behind';
 
+/** The lag from which a follower counts as behind, in seconds. */
+export const FOLLOWER_MAX_LAG = 60;
+
 export interface Follows {
   /** The name of a source that is a database. */
   readonly database?: string;
@@ -24,11 +28,10 @@ export interface Follows {
   readonly takeover?: string;
 }
 
-export function readFollows(set: JsonObject): Follows {
-  const lines = annotationOf(set, FOLLOWS_ANNOTATION)?.split('\n') ?? [];
-  return Object.fromEntries(lines.map((line) => line.split(/=(.*)/s, 2)));
-}
+export const readFollows = (set: JsonObject): Follows => parseAssignments(annotationOf(set, FOLLOWS_ANNOTATION)) ?? {};
 
 /** Whether the database is meant to take no writes. */
-export const isFollower = ({ database, place, takeover }: Follows): boolean =>
-  (database ?? place) !== undefined && takeover === undefined;
+export function takesNoWrites({ raw }: { readonly raw: JsonObject }): boolean {
+  const { database, place, takeover } = readFollows(raw);
+  return (database ?? place) !== undefined && takeover === undefined;
+}

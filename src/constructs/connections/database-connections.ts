@@ -22,7 +22,6 @@ import { AppIndex, RenderedWorkload } from '../render/app-index';
 import { editRendered } from '../render/phases';
 import { differ, podOf, secretNamesOf, workloadObject } from '../render/workloads';
 import { refuse, warn } from '../validation/refuse';
-import { StatefulWorkload } from '../workload/stateful-workload';
 import { ingressRule, labelAtSynthesis, podsRule } from '../pod-parts/peer';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
@@ -30,8 +29,6 @@ export class DatabaseConnections {
   public readonly secrets: ConnectionSecret[] = [];
   private readonly connections: Connection[] = [];
   private readonly migrations = new Map<string, Migrations>();
-  /** By their namespace and name. */
-  private readonly otherServers = new Map<string, StatefulWorkload>();
   private pooler?: Pooler;
   private policy?: ApiObject;
 
@@ -53,11 +50,6 @@ export class DatabaseConnections {
       egress?.allowClient(job, () => this.targets());
       this.add(login, job, { ...options, containers: [MIGRATE] }, { service, forms });
     });
-  }
-
-  /** Lets the servers of a follower, or of a source, through the NetworkPolicy. */
-  public admitServers(set: StatefulWorkload): void {
-    this.otherServers.set(`${set.metadata.namespace}/${set.name}`, set);
   }
 
   /** For the engines that have no roles. */
@@ -140,9 +132,6 @@ export class DatabaseConnections {
       const rules = [
         ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
         ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),
-        ...this.otherServers
-          .values()
-          .map(({ matchLabels, metadata }) => podsRule({ matchLabels }, metadata.namespace, ports)),
       ];
       spec.ingress.push(...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values());
     });

@@ -1,4 +1,5 @@
 /** The Services for clients, and what a client outside of the cluster needs beside them. */
+import { ApiObject } from 'cdk8s';
 import { hasCertificate } from './certificate';
 import { dnsSubdomain } from '../../admission/names';
 import * as kplus from '../kplus';
@@ -19,16 +20,19 @@ export function addClientServices(servers: Servers): ClientService[] {
   for (const name of Object.keys(props.clientServicesByName ?? {})) serviceOfEngine(servers, name);
   const services = engine.clientServices(request);
   addNames(certificateNames, [`*.${workload.serviceName}`, ...services.map(({ name }) => `${workload.name}-${name}`)]);
-  for (const service of services) {
-    const options = optionsOf(servers, service);
-    clientService(scope, workload, service, options);
-    serveOutside(servers, { ...options, ports: [{ port: service.port }] });
-  }
+  for (const service of services) addClientService(servers, service);
   warnOfSharedName(
     scope,
     services.map((service) => optionsOf(servers, service)),
   );
   return services;
+}
+
+function addClientService(servers: Servers, service: ClientService): ApiObject {
+  const options = optionsOf(servers, service);
+  const created = clientService(servers.scope, servers.workload, service, options);
+  serveOutside(servers, { ...options, ports: [{ port: service.port }] });
+  return created;
 }
 
 /** Creates the Service for the standbys, if this is its name. */
@@ -44,11 +48,9 @@ function useStandbyService(servers: Servers, name: string | undefined): void {
       'Write 3 replicas, or the Service read-only',
     );
   }
-  const options = optionsOf(servers, service);
-  const created = clientService(scope, workload, service, options);
-  for (const label of Object.entries(servers.props.labels ?? {})) created.metadata.addLabel(...label);
   addNames(certificateNames, [`${workload.name}-${name}`]);
-  serveOutside(servers, { ...options, ports: [{ port: service.port }] });
+  const created = addClientService(servers, service);
+  for (const label of Object.entries(servers.props.labels ?? {})) created.metadata.addLabel(...label);
 }
 
 /** @throws if the engine has no such Service */

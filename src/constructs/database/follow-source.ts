@@ -2,8 +2,11 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { DatabaseParts } from './parts';
+import { formatAssignments } from '../../manifest/assignments';
 import { FOLLOWS_ANNOTATION } from '../../manifest/follows';
 import { copiesSecretName, loginsOf } from '../accounts/declarations';
+import { admitTo } from '../pod-parts/admitted';
+import { podsRule } from '../pod-parts/peer';
 import { asBuiltIn } from '../toolkit/base/built-in-engine';
 import { refuse } from '../validation/refuse';
 
@@ -30,22 +33,26 @@ export function followSource(
   const { engine, request, workload: set } = source.servers;
   const isApart = set.metadata.namespace !== workload.metadata.namespace;
   asBuiltIn(engine)!.addFollowerScripts!(set);
-  const lines = [`database=${set.name}`, isApart && `namespace=${set.metadata.namespace}`, !request.tls && 'plain=yes'];
-  workload.metadata.addAnnotation(FOLLOWS_ANNOTATION, lines.filter(Boolean).join('\n'));
+  const namespace = isApart ? set.metadata.namespace : undefined;
+  const facts = { database: set.name, namespace, plain: request.tls ? undefined : 'yes' };
+  workload.metadata.addAnnotation(FOLLOWS_ANNOTATION, formatAssignments(facts));
 
   // In a takeover, each asks the other.
-  for (const [{ connections, pods }, { servers }] of [
-    [source, follower],
-    [follower, source],
-  ]) {
-    connections.admitServers(servers.workload);
-    pods.egress?.allowServers(servers.workload);
-  }
+  admit(source, follower);
+  admit(follower, source);
   const passwords = copiesSecretName(source.accounts);
   follower.accounts.followedSecret = isApart
     ? source.accounts.sharePasswords(passwords, ApiObject.of(workload))
     : passwords;
   workload.node.addValidation({ validate: () => requireSameRoles(follower, source) });
+}
+
+function admit({ pods, servers }: DatabaseParts, { servers: { workload: other } }: DatabaseParts): void {
+  const [{ port }] = servers.engine.clientServices(servers.request);
+  admitTo(ApiObject.of(servers.workload), () =>
+    podsRule({ matchLabels: other.matchLabels }, other.metadata.namespace, [port]),
+  );
+  pods.egress?.allowServers(other);
 }
 
 /** The major version, and the system, whose C library decides the order of text in indexes. */

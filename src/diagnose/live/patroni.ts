@@ -33,6 +33,9 @@ export const memberStatus = (pod: JsonObject): JsonObject => objectIn(annotation
 const storeOf = (live: LiveObjects, { name, namespace }: Workload, key: string): JsonObject | undefined =>
   live.find('ConfigMap', `${name}-${key}`, namespace);
 
+const dynamicConfiguration = (live: LiveObjects, workload: Workload): JsonObject =>
+  objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
+
 /** The standbys for which each commit waits. Undefined if the input lacks the ConfigMap that names them. */
 export function synchronousStandbys(live: LiveObjects, workload: Workload): string[] | undefined {
   const sync = storeOf(live, workload, 'sync');
@@ -43,25 +46,25 @@ const latestTimeOfNodes = perObject((live: LiveObjects): number =>
   latestTime(live.ofKind('Node').map(({ raw }) => raw)),
 );
 
-/**
- * The age of the lock of a ready primary, or 0. Only the times of the nodes and pods count, because the input can be
- * older than the clock of its reader.
- */
+/** Only the times of the nodes and pods count, because the input can be older than the clock of its reader. */
+export const timeOfInput = (live: LiveObjects, workload: Workload): number =>
+  Math.max(latestTimeOfNodes(live), latestTime([...workload.pods]));
+
+/** The age of the lock of a ready primary, or 0. */
 export function secondsWithoutRenewal(live: LiveObjects, workload: Workload): number {
   const lock = storeOf(live, workload, 'leader') ?? {};
   const holder = workload.pods.find((pod) => objectName(pod) === annotationOf(lock, 'leader'));
   if (holder === undefined || !isReady(holder) || !isPatroniPrimary(holder)) return 0;
-  const latest = Math.max(latestTimeOfNodes(live), latestTime([...workload.pods]));
-  return latest - secondsIn(annotationOf(lock, 'renewTime')) || 0;
+  return timeOfInput(live, workload) - secondsIn(annotationOf(lock, 'renewTime')) || 0;
 }
 
 /** Whether the servers follow another database, whatever the manifests say. */
 export const isStandbyCluster = (live: LiveObjects, workload: Workload): boolean =>
-  objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config')).standby_cluster !== undefined;
+  dynamicConfiguration(live, workload).standby_cluster !== undefined;
 
 /** The parameters of PostgreSQL in the dynamic configuration, which `patronictl edit-config` changes. */
 export function storedParameters(live: LiveObjects, workload: Workload): JsonObject {
-  const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
+  const config = dynamicConfiguration(live, workload);
   return objectOrEmpty(fieldAt(config, ['postgresql', 'parameters']));
 }
 
@@ -70,10 +73,10 @@ export function storedParameters(live: LiveObjects, workload: Workload): JsonObj
  * synchronous replication is off there, as it is in a follower.
  */
 export function isStrict(live: LiveObjects, workload: Workload): boolean | undefined {
-  const config = objectIn(annotationOf(storeOf(live, workload, 'config') ?? {}, 'config'));
+  const config = dynamicConfiguration(live, workload);
   const commit = String(storedParameters(live, workload).synchronous_commit ?? 'on');
   const isSynchronous = isOn(config.synchronous_mode) && (isOn(commit) || commit.startsWith('remote_'));
-  return isSynchronous && !isStandbyCluster(live, workload) ? isOn(config.synchronous_mode_strict) : undefined;
+  return isSynchronous && config.standby_cluster === undefined ? isOn(config.synchronous_mode_strict) : undefined;
 }
 
 /** Whether somebody has run `patronictl pause`. An upgrade pauses Patroni too, and ends that by itself. */

@@ -1,22 +1,22 @@
 /** How far a PostgreSQL that follows another is behind. The refusals of its leader say why it does not follow. */
 import { inFront } from './in-front';
-import { FOLLOWING_ANNOTATION, isFollower, readFollows } from '../../manifest/follows';
+import { FOLLOWER_MAX_LAG, FOLLOWING_ANNOTATION, readFollows, takesNoWrites } from '../../manifest/follows';
 import { annotationOf } from '../../manifest/metadata';
 import { durationText } from '../../manifest/stated';
-import { latestTime } from '../live/clock';
 import type { LiveObjects } from '../live/objects';
-import { hasPatroni, isPatroniPrimary, isStandbyCluster } from '../live/patroni';
+import { hasPatroni, isPatroniPrimary, isStandbyCluster, timeOfInput } from '../live/patroni';
 
 import type { Workload } from '../live/workload';
 import type { Findings } from '../report';
 
-/** In seconds. The leader reports every 20, and its alert counts from this lag on. */
-const [OLDEST_REPORT, MOST_LAG] = [120, 60];
+/** In seconds. The leader reports every 20. */
+const OLDEST_REPORT = 120;
 
 export function withFollower(live: LiveObjects, workload: Workload, found: Findings): Findings {
   if (live.applied.length > 0 || !hasPatroni(workload)) return found;
-  const follows = readFollows(workload.object ?? {});
-  if (!isFollower(follows)) {
+  const raw = workload.object ?? {};
+  const follows = readFollows(raw);
+  if (!takesNoWrites({ raw })) {
     if (!isStandbyCluster(live, workload) || found.state !== 'SETTLED') return found;
     if (follows.takeover !== undefined)
       return { ...found, state: 'MOVES', what: 'waits for its takeover, and takes no writes yet' };
@@ -37,13 +37,11 @@ export function withFollower(live: LiveObjects, workload: Workload, found: Findi
       .exec(report ?? '')
       ?.slice(1)
       .map(Number) ?? [];
-  const isKnown =
-    at !== undefined &&
-    latestTime([...workload.pods, ...live.ofKind('Node').map(({ raw }) => raw)]) - at < OLDEST_REPORT;
+  const isKnown = at !== undefined && timeOfInput(live, workload) - at < OLDEST_REPORT;
   const what = isKnown
     ? `is ${lag === 0 ? '0 seconds' : durationText(lag)} behind ${source}`
     : `has not said lately how far it is behind ${source}`;
   if (found.state !== 'SETTLED') return { ...found, why: [...(found.why ?? []), `it ${what}`] };
-  const state = !isKnown ? 'UNDECIDED' : lag > MOST_LAG ? 'MOVES' : 'SETTLED';
+  const state = !isKnown ? 'UNDECIDED' : lag > FOLLOWER_MAX_LAG ? 'MOVES' : 'SETTLED';
   return { ...found, state, what: `has all pods ready, and ${what}` };
 }

@@ -1,5 +1,5 @@
 /** Steps that end with the data of a database in another place: under another name, or in another storage class. */
-import { until } from './steps';
+import { replacePod, until } from './steps';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { RELEASE_ANNOTATION } from '../../manifest/guards/names';
@@ -9,7 +9,7 @@ import { readForm } from '../../prove/losses/forms';
 import type { Subject } from '../../subject';
 import { isDatabase } from '../../subject/database';
 import { readSidecar } from '../../subject/volume-backups';
-import { ordinalsOf } from '../controller/run';
+import { podNames } from '../rules/details';
 
 const THROUGH_FOLLOWER = [
   'keep the old database, and add the new one with follows: Source.database(old), and the same databases, roles, replicas and backups',
@@ -40,26 +40,18 @@ export function stepsToReplaceVolumes(
   const outcome = outcomeAfter('volume', set, manifests);
   const copiesItself = outcome?.keptBy === 'copies' && outcome.acts === 'nobody' && outcome.writes === 'kept';
   if (!copiesItself || set.replicas < 3 || readForm(set, manifests)!.copies === 'shard') return undefined;
-  return ordinalsOf(set)
+  const awaitAll = until(kubectl(set, `wait pod ${podNames(set).join(' ')} --for=condition=Ready`));
+  return podNames(set)
     .toReversed()
-    .map((ordinal) => {
-      const pod = `${set.name}-${ordinal}`;
+    .map((pod) => {
       const claims = templates.map((template) => `${template}-${pod}`).join(' ');
       return {
         words: `when all servers are ready, annotate ${claims} with ${RELEASE_ANNOTATION}=true, and delete it and ${pod}, which copies the others to a new volume`,
         commands: [
-          until(
-            kubectl(
-              set,
-              `wait pod ${ordinalsOf(set)
-                .map((each) => `${set.name}-${each}`)
-                .join(' ')} --for=condition=Ready`,
-            ),
-          ),
+          awaitAll,
           kubectl(set, `annotate pvc ${claims} ${RELEASE_ANNOTATION}=true --overwrite`),
           kubectl(set, `delete pvc ${claims} --wait=false`),
-          kubectl(set, `delete pod ${pod}`),
-          until(kubectl(set, `wait pod ${pod} --for=condition=Ready`)),
+          ...replacePod(set, pod),
         ],
       };
     });

@@ -74,16 +74,18 @@ export const merge = (words: string, scope: InNamespace, resource: string): Step
 
 export const until = (line: string): string => `until ${line}; do sleep 2; done`;
 
+export const replacePod = (set: Subject, pod: string): string[] => [
+  kubectl(set, `delete pod ${pod}`),
+  until(kubectl(set, `wait pod ${pod} --for=condition=Ready`)),
+];
+
 /** Deletes pods in this order. If a new pod does not become ready, the commands wait, and the others keep running. */
 export function replaceInTurn(set: Subject, ordinals: readonly number[], why: string): Step {
   const pods = podNames(set, ordinals);
   const others = pods.length > 1 ? `, then ${listed(pods.slice(1))}, each once the last is ready again` : '';
   return {
     words: `${kubectl(set, `delete pod ${pods[0]}`)}${others} (${why})`,
-    commands: pods.flatMap((pod) => [
-      kubectl(set, `delete pod ${pod}`),
-      until(kubectl(set, `wait pod ${pod} --for=condition=Ready`)),
-    ]),
+    commands: pods.flatMap((pod) => replacePod(set, pod)),
   };
 }
 

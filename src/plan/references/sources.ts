@@ -1,10 +1,9 @@
 /** The databases that follow each other, among all units. */
-import { isFollower, readFollows } from '../../manifest/follows';
+import { readFollows, takesNoWrites } from '../../manifest/follows';
 import type { WrittenObject } from '../../manifest/objects';
 import { readDatabase } from '../../subject/database';
+import { identityOf } from '../apply/applied';
 import type { Surroundings } from '../changes/surroundings';
-
-export const takesNoWrites = ({ raw }: WrittenObject): boolean => isFollower(readFollows(raw));
 
 /** Whether the first names the second as its source, also if it takes over from it. */
 export function namesSource(set: WrittenObject, source: WrittenObject): boolean {
@@ -30,10 +29,8 @@ export function findSource(
   if (name === undefined) return undefined;
   return live[version]
     .mentioning(['StatefulSet'], undefined, name)
-    .find((other) => !isSame(other, set) && namesSource(set, other));
+    .find((other) => identityOf(other) !== identityOf(set) && namesSource(set, other));
 }
-
-export const isSame = (a: WrittenObject, b: WrittenObject): boolean => a.name === b.name && a.namespace === b.namespace;
 
 /** The other followers of the same source that are no followers after the change. */
 export function findRivals(follower: WrittenObject, { live }: Surroundings): WrittenObject[] {
@@ -43,7 +40,7 @@ export function findRivals(follower: WrittenObject, { live }: Surroundings): Wri
   };
   return live.before
     .mentioning(['StatefulSet'], undefined, 'follows')
-    .filter((other) => !isSame(other, follower) && sourceOf(other) === sourceOf(follower))
+    .filter((other) => identityOf(other) !== identityOf(follower) && sourceOf(other) === sourceOf(follower))
     .flatMap(({ kind, namespace, name }) => live.after.find(kind, namespace, name) ?? [])
     .filter((other) => !takesNoWrites(other));
 }

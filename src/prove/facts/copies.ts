@@ -10,7 +10,7 @@ import {
   read,
   unknown,
 } from './fact';
-import { isFollower, readFollows } from '../../manifest/follows';
+import { takesNoWrites } from '../../manifest/follows';
 import { declaring, type Replication, replicationOf, declarationOf } from './replication';
 import { isDatabase } from '../../subject/database';
 import { fullestOf } from '../../subject/fullest';
@@ -85,7 +85,7 @@ const ONLY_OF_DATABASES =
 
 export const copies: Finder = (question) => {
   const { stated, subject, manifests } = question;
-  if (isFollower(readFollows(subject.manifest.raw)))
+  if (takesNoWrites(subject.manifest))
     return [
       unknown('a follower takes no writes, and may lack the latest ones of its source', 'state this for its source'),
     ];

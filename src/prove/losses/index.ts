@@ -4,7 +4,8 @@ import { findBasis, REASONED } from './evidence';
 import { type Form, type Gap, inWorstCase, readForm } from './forms';
 import { type LastCopy, lastCopyOf } from './last-copy';
 import type { Kept, Loss, LossRow, LossTable, Outcome } from '../loss-table';
-import { isFollower, readFollows } from '../../manifest/follows';
+import { isSince, versionIn } from '../../kubernetes/version';
+import { takesNoWrites } from '../../manifest/follows';
 import type { Manifests } from '../../manifest/objects';
 import type { Subject } from '../../subject';
 import { placeOfData } from '../../subject/data-volumes';
@@ -27,7 +28,7 @@ const ONE_EACH = 'give each server a zone of its own';
 
 function databaseIn(subject: Subject, manifests: Manifests, helpers: readonly PodGroup[]): Database | undefined {
   const form = readForm(subject, manifests);
-  if (form === undefined || subject.replicas === 0 || isFollower(readFollows(subject.manifest.raw))) return undefined;
+  if (form === undefined || subject.replicas === 0 || takesNoWrites(subject.manifest)) return undefined;
   return { subject, manifests, form, backups: readBackups(serverPods(subject), helpers) };
 }
 
@@ -195,7 +196,7 @@ function placesCopiesByZone(subject: Subject): boolean {
 
 /** Patroni's standbys in other zones come first for the synchronous one. From 1.35 on, each pod has the label of its zone. */
 const hasStandbyElsewhere = ({ subject, form }: Database): boolean =>
-  form.needsStandby === true && (placesCopiesByZone(subject) || Number(subject.kubernetes.version.split('.')[1]) >= 35);
+  form.needsStandby === true && (placesCopiesByZone(subject) || isSince(versionIn(subject.kubernetes.version)!, 35));
 
 function loseZone(database: Database): Kept {
   const { subject, manifests, form } = database;

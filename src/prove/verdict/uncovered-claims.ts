@@ -1,6 +1,6 @@
 /** The PVCs of a unit that no known backup covers. They fail no run. */
 import { requestedSize } from '../../manifest/claims';
-import { isFollower, readFollows } from '../../manifest/follows';
+import { takesNoWrites } from '../../manifest/follows';
 import { kindAndName, type Manifests, mayMention, type WrittenObject } from '../../manifest/objects';
 import { claimNames, isWorkload, podSpec } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
@@ -31,7 +31,7 @@ function isOfDatabase({ volume }: WrittenClaim, subject: Subject | undefined, ma
   const servers = serverPods(subject);
   if (volume === 'backups') return true;
   const isOfServer = servers.spec.containers[0].volumeMounts?.some(({ name }) => name === volume) ?? false;
-  if (isOfServer && isFollower(readFollows(subject.manifest.raw))) return true;
+  if (isOfServer && takesNoWrites(subject.manifest)) return true;
   return isOfServer && readBackups(servers, helperPods(subject, manifests)) !== undefined;
 }
 

@@ -3,6 +3,7 @@
  * facts: test/subject/database.test.ts. parts.ts has its other objects, and accounts.ts its databases and roles.
  */
 import * as keys from '../../manifest/annotations';
+import { parseAssignments } from '../../manifest/assignments';
 import type { StringMap } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/json';
 import { annotationsOf } from '../../manifest/metadata';
@@ -85,16 +86,13 @@ export const readDatabase = perObject((set: JsonObject): Database | undefined =>
     defaults: annotations[keys.DEFAULTS_ANNOTATION],
     leaving: annotations[keys.LEAVING_ANNOTATION],
     upgradesFrom: annotations[keys.UPGRADE_ANNOTATION],
-    continuousBackups: assignments(lines(keys.CONTINUOUS_BACKUPS_ANNOTATION)),
-    continuousSource: assignments(lines(keys.CONTINUOUS_SOURCE_ANNOTATION)),
+    continuousBackups: parseAssignments(annotations[keys.CONTINUOUS_BACKUPS_ANNOTATION]),
+    continuousSource: parseAssignments(annotations[keys.CONTINUOUS_SOURCE_ANNOTATION]),
     startDigest: annotations[keys.START_ANNOTATION],
     // Release 1.5.0 wrote properties of any size.
     properties: properties === undefined ? undefined : withinLimit(publicProperties(parseProperties(properties))),
   };
 });
-
-const assignments = (lines: readonly string[]): StringMap | undefined =>
-  lines.length === 0 ? undefined : Object.fromEntries(lines.map((line) => line.split(/=(.*)/)));
 
 interface Workload {
   readonly manifest: { readonly raw: JsonObject };

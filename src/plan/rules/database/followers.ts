@@ -1,11 +1,12 @@
 /** A PostgreSQL begins to follow another, or takes over from it. */
 import { applicationsOf } from './other-database';
-import { isFollower, readFollows } from '../../../manifest/follows';
+import { readFollows, takesNoWrites } from '../../../manifest/follows';
 import { kindAndName, type WrittenObject } from '../../../manifest/objects';
 import { declaredReplicas } from '../../../manifest/workloads';
 import { readDatabase } from '../../../subject/database';
+import { identityOf } from '../../apply/applied';
 import type { Surroundings } from '../../changes/surroundings';
-import { findRivals, findSource, isSame, namesSource, takesNoWrites } from '../../references/sources';
+import { findRivals, findSource, namesSource } from '../../references/sources';
 import type { Consequence, Detail } from '../../report';
 import { breaks, detail, detailIf, listed, warning } from '../details';
 import { ruleFor } from '../rule';
@@ -154,7 +155,7 @@ export const returningSource = ruleFor(['created', 'updated'], (change): Consequ
   if (!starts || own?.engine !== 'postgresql' || takesNoWrites(set)) return undefined;
   const successor = change.surroundings.live.after.mentioning(['StatefulSet'], undefined, 'follows').find((other) => {
     const { place, takeover } = readFollows(other.raw);
-    if (takeover !== 'after-loss' || isSame(other, set)) return false;
+    if (takeover !== 'after-loss' || identityOf(other) === identityOf(set)) return false;
     return place === undefined
       ? own.databases.some((name) => readDatabase(other.raw)?.databases.includes(name))
       : namesSource(other, set);
@@ -184,9 +185,9 @@ export const changedFollower = ruleFor(['updated', 'unchanged'], (change): Conse
   const [before, after] = [change.before.manifest, change.after.manifest];
   const [old, next] = [before, after].map(({ raw }) => readFollows(raw));
   const { surroundings } = change;
-  if (!isFollower(next)) {
+  if (!takesNoWrites(after)) {
     const isForced = old.takeover === 'planned' && next.takeover === 'after-loss';
-    if (isFollower(old) || isForced) return promoted(before, after, surroundings);
+    if (takesNoWrites(before) || isForced) return promoted(before, after, surroundings);
     const isEnded = old.takeover !== undefined && next.takeover === undefined;
     return isEnded
       ? changes(
@@ -194,7 +195,7 @@ export const changedFollower = ruleFor(['updated', 'unchanged'], (change): Conse
         )
       : undefined;
   }
-  if (!isFollower(old)) return demoted(before, after, surroundings);
+  if (!takesNoWrites(before)) return demoted(before, after, surroundings);
   if (sourceName(before) !== sourceName(after) || old.history !== next.history)
     return warning('follows', [
       detail('follows', `${sourceName(after)}: that works only if it continues the data of ${sourceName(before)}`),

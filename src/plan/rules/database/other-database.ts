@@ -2,6 +2,7 @@
 import { describeWorsening } from './losses';
 import { encryptionOf } from './protection';
 import { admitted } from '../../../admission/admitted';
+import { takesNoWrites } from '../../../manifest/follows';
 import { NO_OBJECTS } from '../../../manifest/nearby';
 import { kindAndName, type WrittenObject, type Manifests } from '../../../manifest/objects';
 import { perObject } from '../../../manifest/per-object';
@@ -18,7 +19,7 @@ import type { Surroundings } from '../../changes/surroundings';
 import { clusterNetwork, possibleClients } from '../../references/clients';
 import { usesOf } from '../../references/databases';
 import { readRestore } from '../../../subject/volume-backups';
-import { namesSource, takesNoWrites } from '../../references/sources';
+import { namesSource } from '../../references/sources';
 import { findSwitches, type Switch, wordsOf } from '../../references/switches';
 import type { Consequence, Detail } from '../../report';
 import { claimNamesOf, mountsOf } from '../../storage/mounts';

@@ -2,6 +2,7 @@
 import { writtenHelpers } from './dumps';
 import { inProse, plural } from '../../../base/format';
 import { FOUNDED_VARIABLE } from '../../../manifest/annotations';
+import { takesNoWrites } from '../../../manifest/follows';
 import { allContainers } from '../../../manifest/workloads';
 import { replicationOf } from '../../../prove/facts/replication';
 import { hasAutomaticFailover } from '../../../prove/losses';
@@ -16,7 +17,6 @@ import { helperPods, serverPods, type PodGroup } from '../../../subject/pod-grou
 import { latestOf } from '../../apply/applied';
 import { CUSTOM, resultsOfKinds } from '../../apply/neighbours';
 import type { Edit } from '../../changes/own-database';
-import { takesNoWrites } from '../../references/sources';
 import type { Consequence } from '../../report';
 import { detail, warning } from '../details';
 import { unlessDisposable } from '../lifecycle/disposable';

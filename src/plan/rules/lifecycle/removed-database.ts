@@ -1,13 +1,14 @@
 /** A database leaves the manifests. Its PVCs may stay, but its clients get no answer. */
 import { isNeeded, unlessDisposable } from './disposable';
 import { isSucceeded } from './new-and-removed-sets';
+import { takesNoWrites } from '../../../manifest/follows';
 import { readBackups } from '../../../prove/losses/backups';
 import { isDatabase } from '../../../subject/database';
 import { helperPods, serverPods } from '../../../subject/pod-groups';
 import type { Applied } from '../../apply/applied';
 import { runsDatabase } from '../../changes/server-change';
 import type { Surroundings } from '../../changes/surroundings';
-import { findSource, takesNoWrites } from '../../references/sources';
+import { findSource } from '../../references/sources';
 import type { Consequence, Detail } from '../../report';
 import { detail, unlessDeleted } from '../details';
 import type { Change } from '../rule';

@@ -11,6 +11,7 @@ import { COPY_FOLDER, copyPgbackrest } from './pgbackrest-copy';
 import { ownRepository, placeOf, repositoriesOf, Repository, Source, sourceRepository } from './repository';
 import { requireSoleArchive } from './sole-archive';
 import { CONTINUOUS_BACKUPS_ANNOTATION, CONTINUOUS_SOURCE_ANNOTATION } from '../../../../manifest/annotations';
+import { formatAssignments } from '../../../../manifest/assignments';
 import * as kplus from '../../../kplus';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../../scripts/script';
@@ -126,16 +127,11 @@ export class ContinuousBackups {
     if (own) {
       const retention = this.request.backups!._options.retention?.toDays();
       const facts = { place: placeOf(own), retention, encryption: own.encryptionSecretName };
-      workload.metadata.addAnnotation(CONTINUOUS_BACKUPS_ANNOTATION, formatFacts(facts));
+      workload.metadata.addAnnotation(CONTINUOUS_BACKUPS_ANNOTATION, formatAssignments(facts));
     }
     if (source && !this.request.follows) {
       const facts = { place: placeOf(source), history: source.history, time: source.time };
-      workload.metadata.addAnnotation(CONTINUOUS_SOURCE_ANNOTATION, formatFacts(facts));
+      workload.metadata.addAnnotation(CONTINUOUS_SOURCE_ANNOTATION, formatAssignments(facts));
     }
   }
-}
-
-export function formatFacts(facts: { readonly [name: string]: string | number | undefined }): string {
-  const known = Object.entries(facts).filter(([, value]) => value !== undefined);
-  return known.map((entry) => entry.join('=')).join('\n');
 }

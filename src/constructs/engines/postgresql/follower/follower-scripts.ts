@@ -1,22 +1,23 @@
 /** The scripts and the annotation by which PostgreSQL follows another database. See follow.py. */
 import { CERTIFICATES_VOLUME } from '../../../../manifest/annotations';
+import { formatAssignments } from '../../../../manifest/assignments';
 import {
   BEHIND_SESSION,
+  FOLLOWER_MAX_LAG,
   FOLLOWING_ANNOTATION,
   FOLLOWS_ANNOTATION,
   STOPPED_SESSION,
 } from '../../../../manifest/follows';
-import { MAX_LAG_SECONDS } from '../../../model/contract/engine-profile';
 import { DatabaseRequest } from '../../../model/contract/request-and-tasks';
 import { PINNED, script } from '../../../scripts/script';
 import { addLiveFiles } from '../../../toolkit/server/configuration';
 import { ZONE_VALUES } from '../../../toolkit/server/zone';
 import { refuse } from '../../../validation/refuse';
 import { StatefulWorkload } from '../../../workload/stateful-workload';
-import { formatFacts, LIBC_FILE, REPOSITORY_VALUES, RESTORE_MARK } from '../continuous/continuous-backups';
+import { LIBC_FILE, REPOSITORY_VALUES, RESTORE_MARK } from '../continuous/continuous-backups';
 import { placeOf, sourceRepository } from '../continuous/repository';
 import { PostgresqlOptions } from '../options';
-import { PEER_TIMEOUT } from '../parameters';
+import { MAX_WAL_SENDERS, PEER_TIMEOUT } from '../parameters';
 import { CERTIFICATES, PORT, REPLICAS_FILE } from '../paths';
 
 export const FOLLOW_SCRIPT = 'follow.py';
@@ -32,7 +33,7 @@ const LIMITS = {
   max_connections: 100,
   max_locks_per_transaction: 64,
   max_prepared_transactions: 0,
-  max_wal_senders: 10,
+  max_wal_senders: MAX_WAL_SENDERS,
   max_worker_processes: 8,
 };
 
@@ -69,7 +70,7 @@ export function addFollowerScripts(workload: StatefulWorkload, { failover, upgra
     FOLLOWING_ANNOTATION,
     STOPPED_SESSION,
     BEHIND_SESSION,
-    MAX_LAG: MAX_LAG_SECONDS,
+    MAX_LAG: FOLLOWER_MAX_LAG,
     ZONE_FILE: ZONE_VALUES.zone_file,
     ZONE_LABEL: ZONE_VALUES.zone_label,
   });
@@ -82,7 +83,7 @@ export function followBucket(workload: StatefulWorkload, request: DatabaseReques
   const source = sourceRepository(workload.name, request)!;
   const certificates = logsInByCertificate(request) ? 'yes' : undefined;
   const facts = { place: placeOf(source), history: source.history, certificates, takeover: request.takeover };
-  workload.metadata.addAnnotation(FOLLOWS_ANNOTATION, formatFacts(facts));
+  workload.metadata.addAnnotation(FOLLOWS_ANNOTATION, formatAssignments(facts));
   const values = { ...REPOSITORY_VALUES, pinned: PINNED, restore_mark: RESTORE_MARK, libc_file: LIBC_FILE };
   addLiveFiles(workload, { [BUCKET_SCRIPT]: script('postgresql/follower/follow-bucket.sh', values) });
 }
