@@ -9,6 +9,12 @@ full_backups() (
 
 utc_time() { date -u -d "@$1" +%Y-%m-%dT%H:%M:%SZ; }
 
+# arrival_of PATH prints the time at which a file has reached the bucket, in seconds.
+arrival_of() (
+  attributes=$(pgbackrest repo-ls --output=json "$1") || exit
+  echo "$attributes" | sed 's/.*"time":\([0-9]*\).*/\1/'
+)
+
 # Prints END BEGIN HISTORY for each, the last END first. BEGIN is the time of the oldest backup, or `none`, and END that
 # at which the last WAL segment arrived.
 list_histories() (
@@ -16,8 +22,8 @@ list_histories() (
   lines=$(for name in $names; do
     last_file=$(last_wal_file "$name") && backups=$(full_backups "$name") || exit
     if [ -z "$last_file" ]; then continue; fi
-    attributes=$(pgbackrest repo-ls --output=json "$last_file") || exit
-    end=$(utc_time "$(echo "$attributes" | sed 's/.*"time":\([0-9]*\).*/\1/')")
+    arrival=$(arrival_of "$last_file") || exit
+    end=$(utc_time "$arrival")
     echo "$end $(echo "${backups:-none}" | head -n 1) $name"
   done) || exit
   echo "$lines" | sed '/^$/d' | LC_ALL=C sort -r

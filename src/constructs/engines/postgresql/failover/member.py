@@ -123,7 +123,7 @@ def follows():
     return 'standby_cluster' in settings['bootstrap']['dcs']
 
 def is_standby_cluster():
-    return 'standby_cluster' in json.loads(stored('config', 'config') or '{}')
+    return 'standby_cluster' in read_shared()
 
 # Returns whether there are data now. Only a database with continuous backups has the script.
 def restore():
@@ -330,7 +330,7 @@ def can_take_over(pod):
 def is_replaceable():
     if stored('leader', 'leader') != POD:
         return True
-    if json.loads(stored('config', 'config') or '{}').get('pause'):
+    if read_shared().get('pause'):
         return False
     standbys = (stored('sync', 'sync_standby') or '').split(',')
     return any(pod['metadata']['name'] in standbys and can_take_over(pod) for pod in other_pods())

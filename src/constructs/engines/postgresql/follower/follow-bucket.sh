@@ -48,7 +48,7 @@ describe() {
     first_file=$(pgbackrest repo-ls --filter='^[0-9A-F]{24}-' "$archive/$folder")
     if [ -n "$first_file" ]; then break; fi
   done
-  arrival=$(pgbackrest repo-ls --output=json "$last_file" | sed 's/.*"time":\([0-9]*\).*/\1/')
+  arrival=$(arrival_of "$last_file")
   last=$(position_of "$(segment_in "$last_file")")
   handovers=$(echo "$entries" | awk -F . -v last="$last" -v own="$(mark_of backups)" '
     $1 == "handover" && $2 > last && $3 "" == own { print $2 }' | paste -s -d , -)

@@ -29,9 +29,6 @@ def read_wish():
     wish['source'] = f"{wish.get('namespace', NAMESPACE)}/{wish['database']}" if 'database' in wish else wish.get('place')
     return {**wish, 'follows': None if 'takeover' in wish else wish['source']}
 
-def read_shared():
-    return json.loads(stored('config', 'config') or '{}')
-
 # The standby cluster decides, in case somebody has promoted it with patronictl.
 def state_in(shared):
     state = shared.get('takeover', NO_STATE)

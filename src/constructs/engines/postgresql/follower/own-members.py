@@ -30,7 +30,7 @@ def is_fenced(facts, state):
 
 # The `own` of takeover.py. A standby streams only when it has replayed all WAL of its volume.
 def describe_members(server, state):
-    others = {pod['metadata']['name'] for pod in other_pods()} | set(members()) - {POD}
+    others = {pod['metadata']['name'] for pod in other_pods()} | set(member_names()) - {POD}
     stream = others <= set(server['standbys'])
     is_level = stream and all(server['standbys'][name] == server['position'] for name in others)
     is_sealing = is_level and state.get('offer') and 'position' not in state and is_fenced(server, state)

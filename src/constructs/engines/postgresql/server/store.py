@@ -55,11 +55,13 @@ def annotation(item, key):
 def status_of(pod):
     return json.loads(annotation(pod, 'status') or '{}')
 
+def member_names():
+    return [f'{SCOPE}-{ordinal}' for ordinal in range(int(Path(REPLICAS_FILE).read_text()))]
+
 # Each pod that the set should have, by its name. A missing one is empty.
 def members():
     pods = {pod['metadata']['name']: pod for pod in listed('pods')}
-    names = [f'{SCOPE}-{ordinal}' for ordinal in range(int(Path(REPLICAS_FILE).read_text()))]
-    return {name: pods.get(name, {'metadata': {}}) for name in names}
+    return {name: pods.get(name, {'metadata': {}}) for name in member_names()}
 
 def config_map(suffix):
     found = [each for each in listed('configmaps') if each['metadata']['name'] == f'{SCOPE}-{suffix}']
@@ -67,6 +69,9 @@ def config_map(suffix):
 
 def stored(suffix, key):
     return annotation(config_map(suffix), key)
+
+def read_shared():
+    return json.loads(stored('config', 'config') or '{}')
 
 def store(suffix, annotations):
     api(f'configmaps/{SCOPE}-{suffix}', {'metadata': {'annotations': annotations}})
