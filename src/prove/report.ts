@@ -313,7 +313,7 @@ export const MOST_CLAIMS = 100;
 
 /** A PVC that no known backup covers, and that nobody has declared disposable or backed up elsewhere. */
 export interface UncoveredClaim {
-  /** Its name, or those of a volumeClaimTemplate: `data-db-0 to 2`. */
+  /** Its name, or the names of the PVCs of a volumeClaimTemplate: `data-db-0 to 2`. */
   readonly claim: string;
   readonly namespace: string;
   /** Of each PVC. Absent if the PVC is not among the files. */

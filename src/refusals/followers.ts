@@ -27,7 +27,7 @@ export const FOLLOWER_REFUSALS: readonly Refusal[] = [
     id: 'follower-history-unknown',
     problem: 'This follower finds no history to follow in $source. $error',
     steps: [
-      { text: 'If there are several histories, write that of the source as the history in Source.backups.' },
+      { text: 'If there are several histories, write the history of the source in Source.backups.' },
       { text: 'Otherwise wait for the first backup of the source, or correct the Bucket and the name.' },
     ],
     ...NOT_FOLLOWING,

@@ -41,7 +41,7 @@ const regionOf = ({ name, subPath = '' }: VolumeMount, below = ''): Region => ({
 export const isInRegions = ({ volume, path }: Region, regions: readonly Region[]): boolean =>
   regions.some((each) => each.volume === volume && isWithin(path, each.path));
 
-/** A snapshot stands for all files in its `dataPath`, except those of other mounts. */
+/** A snapshot stands for all files in its `dataPath`, except the files of other mounts. */
 export function backedUpRegions({ container, dataPath, immutablePaths, runner }: Sidecar): Region[] {
   const mounts = container.volumeMounts ?? [];
   const ofSnapshot = dataPath !== undefined && runner ? mountWith(mounts, FILES_FOLDER + dataPath) : undefined;

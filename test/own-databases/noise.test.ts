@@ -40,7 +40,7 @@ test.each(PROGRAMS)('program $# of $page', ({ text }) => {
   ];
   // MySQL's driver for Java and a chart take no CA from `connect`, so they are rightly named.
   const hasPlain = /liquibase|addConnectionSecret/.test(text);
-  // Only a StatefulDatabase has its further objects in its own row. Those of the backups of volumes are named apart.
+  // Only a StatefulDatabase has its further objects in its own row. The objects of the backups of volumes are named apart.
   const isOfVolumes = (line: string): boolean =>
     manifests.includes('RESTIC_REPOSITORY') && /^(?:a row for|Not checked: PrometheusRule) \w+-backup\b/.test(line);
   expect(noise.filter((line) => !(hasPlain && line.endsWith('without verified TLS')) && !isOfVolumes(line))).toEqual(

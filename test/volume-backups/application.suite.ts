@@ -8,6 +8,7 @@ import { Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { BUCKET, listSnapshots, Namespaces, PYTHON, restic, synthesize } from './nodes';
 import { Backups, FromBackupsOptions, Guarantee, InitialData, Outage, VolumeBackups } from '../../src';
+import { WORK_FOLDER } from '../../src/constructs/volume-backup/restic';
 import { diagnosisOfText } from '../diagnose/live';
 import { snippet } from '../docs/manual';
 import { Cluster } from '../nodes/cluster';
@@ -162,9 +163,9 @@ test('after the loss of the namespace, another namespace has each row and file u
 
 test('a person restores the same files with restic alone, as the manual says', async () => {
   const [{ hostname }] = await listSnapshots(cluster, server().name);
-  const words = { 'restic ': '', 'shop/notes-0': hostname, '=restored': '=/work/restored' };
+  const words = { 'restic ': '', 'shop/notes-0': hostname, '=restored': `=${WORK_FOLDER}/restored` };
   await restic(cluster, server().name, snippet('reference/volume-backups', 'by-hand', words));
-  const compare = 'cd /work/restored; diff -r files/data/uploads /files/data/uploads && ls snapshot/data';
+  const compare = `cd ${WORK_FOLDER}/restored; diff -r files/data/uploads /files/data/uploads && ls snapshot/data`;
   expect(await cluster.exec(server().name, 'volume-backup', ['sh', '-c', compare])).toMatchObject({
     status: 0,
     stdout: 'notes.db\n',

@@ -1,5 +1,5 @@
 /**
- * Goal: the members of a StatefulWorkload get their data back: those of etcd from one snapshot under writes, and shards
+ * Goal: the members of a StatefulWorkload get their data back: the members of etcd from one snapshot under writes, and shards
  * each from its own backup. Each test goes on from the last.
  */
 import { readdirSync, readFileSync, rmSync } from 'node:fs';

@@ -1,6 +1,7 @@
 /** Namespaces on real nodes that share one bucket, under the Pod Security Standard `restricted`. */
 import { App, Chart } from 'cdk8s';
 import { Bucket } from '../../src';
+import { WORK_FOLDER } from '../../src/constructs/volume-backup/restic';
 import { ADDRESS, Store } from '../continuous/store';
 import { toolImage } from '../engines/shared/tool-images';
 import { Cluster } from '../nodes/cluster';
@@ -51,8 +52,7 @@ export async function listSnapshots(cluster: Cluster, pod: string): Promise<any[
 
 /** Runs restic as a person would, with the key and the passphrase of these tests. */
 export async function restic(cluster: Cluster, pod: string, words: string): Promise<string> {
-  const key =
-    'export AWS_ACCESS_KEY_ID=key AWS_SECRET_ACCESS_KEY=secret RESTIC_CACERT=/etc/bucket-ca/ca.crt TMPDIR=/work';
+  const key = `export AWS_ACCESS_KEY_ID=key AWS_SECRET_ACCESS_KEY=secret RESTIC_CACERT=/etc/bucket-ca/ca.crt TMPDIR=${WORK_FOLDER}`;
   const password = `case $RESTIC_REPOSITORY in *encrypted*) export RESTIC_PASSWORD='correct horse' ;; *) set -- --insecure-no-password ;; esac`;
   const { status, stdout, stderr } = await cluster.exec(pod, 'volume-backup', [
     'sh',

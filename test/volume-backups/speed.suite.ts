@@ -2,6 +2,7 @@
 import { Duration, Size } from 'cdk8s';
 import { BUCKET, listSnapshots, Namespaces, PYTHON, restic, synthesize } from './nodes';
 import { Backups, StatefulWorkload } from '../../src';
+import { WORK_FOLDER } from '../../src/constructs/volume-backup/restic';
 import { Cluster } from '../nodes/cluster';
 
 const FILES = 100_000;
@@ -62,7 +63,7 @@ test('a backup after a change of 1 % reads only the new files', async () => {
       restic(
         cluster,
         'files-0',
-        `${alone} --no-cache=false --cache-dir=/work/alone backup --exclude=lost+found /files/data`,
+        `${alone} --no-cache=false --cache-dir=${WORK_FOLDER}/alone backup --exclude=lost+found /files/data`,
       ),
     );
 

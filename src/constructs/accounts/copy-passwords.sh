@@ -5,7 +5,7 @@
 #
 # /accounts/sources has a line for each password: KEY TARGET FIELD [USER [SOURCE SOURCE_FIELD]]. KEY is its key in the
 # Secret of the servers. TARGET is the Secret for its users, and has it in FIELD. SOURCE is the user's Secret, or
-# that of the database which this one follows. A password of the servers then has `-` as its USER.
+# the Secret of the database which this one follows. A password of the servers then has `-` as its USER.
 # Without a source, the first of these counts: the target, the copy for the servers, a new password. So one lost Secret
 # is restored from the other. Neither ever loses a key. The keys known-logins and has-ca of the Secret of the servers are
 # no passwords: see known-logins.sh and issue-certificate.sh.

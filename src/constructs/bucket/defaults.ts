@@ -1,4 +1,4 @@
-/** What the pods of all kinds of backups have in common. */
+/** The timeout and the labels that the pods of all kinds of backups share. */
 import { Duration } from 'cdk8s';
 import { BucketSpec } from './bucket';
 

@@ -9,7 +9,7 @@ export function admitTo(workload: ApiObject, rule: () => object): void {
   RULES.set(workload, [...(RULES.get(workload) ?? []), rule]);
 }
 
-/** Gives a policy that closes the workload the rules of `admitTo`, also those of later calls. */
+/** Gives a policy that closes the workload the rules of `admitTo`, also the rules of later calls. */
 export function openForAdmitted(policy: ApiObject, workload: ApiObject): void {
   editRendered(policy, 'finish', ({ spec }) => {
     const rules = (RULES.get(workload) ?? []).map((rule) => rule());

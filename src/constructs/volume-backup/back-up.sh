@@ -3,7 +3,7 @@
 # Answers one HTTP request of request-backups.sh. The last line of the answer is `Result:`, if the request has succeeded.
 # The log of the container is the descriptor 9.
 #
-# Variables: NAME, NAMESPACE, ROOTS and PATHS with one path in each line, and those of repository.sh. For a StatefulSet,
+# Variables: NAME, NAMESPACE, ROOTS and PATHS with one path in each line, and the variables of repository.sh. For a StatefulSet,
 # POD_NAME and FIRST_ORDINAL. With a command, SNAPSHOT. Values: files_folder, control_folder, work_folder, marker.
 
 set -euf

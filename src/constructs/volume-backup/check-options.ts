@@ -92,7 +92,7 @@ function checkStore(where: Construct, property: string, { _spec: spec }: Bucket)
   refuse(
     where,
     `the bucket in ${property} has an endpoint`,
-    'restic takes only the endpoints of S3, and those of Azure that begin with https://ACCOUNT.blob.',
+    'restic takes only the endpoints of S3, and the endpoints of Azure that begin with https://ACCOUNT.blob.',
     'Leave the endpoint out, or use the store through Bucket.s3',
   );
 }

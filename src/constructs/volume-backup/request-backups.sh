@@ -2,7 +2,7 @@
 # Name: volumes/request-backups.sh
 # Asks the ready pods behind a headless Service for their backups, and then lets old backups expire.
 #
-# Variables: SERVICE, NAMESPACE, MEMBERS, and those of repository.sh. With a retention, RETENTION_DAYS.
+# Variables: SERVICE, NAMESPACE, MEMBERS, and the variables of repository.sh. With a retention, RETENTION_DAYS.
 # MEMBERS is the number of members with data of their own, or `all` if one backup serves all. Values: port, work_folder.
 
 set -eu

@@ -3,7 +3,7 @@
 # Restores a backup into the empty volumes of this pod. The files go to a hidden directory in each volume, and move to
 # their places only when all are there. So a server never starts on a part of them.
 #
-# Variables: ROOTS with one mount path in each line, and those of repository.sh and choose-backup.sh. For a StatefulSet,
+# Variables: ROOTS with one mount path in each line, and the variables of repository.sh and choose-backup.sh. For a StatefulSet,
 # POD_NAME and FIRST_ORDINAL. Values: files_folder, snapshot_folder, work_folder, marker.
 
 set -euf

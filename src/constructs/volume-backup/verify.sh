@@ -2,7 +2,7 @@
 # Name: volumes/verify.sh
 # Reads each file of the newest backup of each member. restic checks all that it reads against its hash.
 #
-# Variables: NAMESPACE, MEMBERS as in request-backups.sh, and those of repository.sh. Values: work_folder.
+# Variables: NAMESPACE, MEMBERS as in request-backups.sh, and the variables of repository.sh. Values: work_folder.
 
 set -eu
 #include ../scripts/library/refuse.sh

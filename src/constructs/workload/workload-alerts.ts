@@ -1,4 +1,4 @@
-/** The alerts of a StatefulWorkload, and those of the backups of any workload. */
+/** The alerts of a StatefulWorkload, and the alerts for the backups of any workload. */
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { growthOf } from './volume-growth';

@@ -15,7 +15,7 @@ interface Running {
   readonly manifests: Manifests;
 }
 
-/** @param answer that of `prove`, for the running objects */
+/** @param answer the answer of `prove`, for the running objects */
 export function volumeLossCheck({ live, workload, manifests }: Running, answer: DirectAnswer, seconds = 0): Check {
   const cronJob = resticJobOf(workload, manifests)?.pods.written;
   if (cronJob === undefined && !listsAll(live, 'CronJob')) return lacks('CronJobs');

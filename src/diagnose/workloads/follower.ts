@@ -1,4 +1,4 @@
-/** How far a PostgreSQL that follows another is behind. The refusals of its leader say why it does not follow. */
+/** The lag of a PostgreSQL that follows another. The refusals of its leader say why it does not follow. */
 import { inFront } from './in-front';
 import { FOLLOWER_MAX_LAG, FOLLOWING_ANNOTATION, readFollows, takesNoWrites } from '../../manifest/follows';
 import { annotationOf } from '../../manifest/metadata';

@@ -7,7 +7,7 @@ import { storesOf } from '../rules/data-fate';
 /** Programs that only copy files, which is no snapshot of a running server. */
 const COPIES = /^(?:\S*\/)?(?:cp|rsync|tar|cat)$/;
 
-/** Why a backup copies files that a known server is changing, if it does. */
+/** The reason why a copy may not open, if a known server is changing its files. */
 export function whyChanging({ immutablePaths, runner }: Sidecar, pods: Pods, manifests: Manifests): string | undefined {
   for (const { engine, folders } of storesOf(pods, manifests).filter((store) => store.engine.keepsData)) {
     const overlaps = (path: string): boolean =>

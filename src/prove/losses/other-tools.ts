@@ -57,7 +57,7 @@ const COMMANDS = [
 const backsUp = (command: string): boolean =>
   COMMANDS.some(([program, words]) => program.test(command) && command.includes(words));
 
-/** The directories that a container names in a command that takes a backup, and those of its local repositories. */
+/** The directories that a container names in a command that takes a backup, and the directories of its local repositories. */
 function pathsOf({ image = '', command, args = [], env = [] }: Container): {
   copied: string[];
   repositories: string[];

@@ -1,4 +1,4 @@
-/** What a report says about volumes beside its StatefulSets. */
+/** The sections of a report about PVCs without a backup, and about the recovery points of Deployments. */
 import { thousands } from '../../base/format';
 import type { Report, UncoveredClaim } from '../../prove/report';
 import { wrap } from '../format/layout';

@@ -51,7 +51,7 @@ test('users for applications can be created with the steps in the documentation,
     await database.restart();
   }));
 
-test('with users, a certificate alone gives no access, and the HTTP gateway refuses that of clients', () =>
+test('with users, a certificate alone gives no access, and the HTTP gateway refuses the certificate of clients', () =>
   withDatabase(ETCD, {}, async (database) => {
     await database.client.ask('elements');
     await ask(

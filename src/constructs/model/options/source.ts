@@ -26,7 +26,7 @@ export interface SourceBackupsOptions {
   readonly encryptionSecretName?: string;
 }
 
-/** What a PostgreSQL with failover follows. */
+/** The database or the backups that a PostgreSQL with failover follows. */
 export class Source {
   /**
    * Streams from a database of the same app and cluster, in any namespace. The follower gets its passwords.

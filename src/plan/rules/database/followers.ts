@@ -42,7 +42,7 @@ function wayToTakeOver(before: WrittenObject, after: WrittenObject): Detail {
   );
 }
 
-/** What the writes have in the former primary, and not in the new one. */
+/** The backups and servers that the former primary has, and the new primary lacks. */
 function describeWeaker(former: WrittenObject | undefined, next: WrittenObject): Detail[] {
   if (former === undefined) return [];
   const [had, has] = [former, next].map(({ raw }) => readDatabase(raw)?.continuousBackups);
@@ -79,7 +79,7 @@ function promoted(before: WrittenObject, after: WrittenObject, surroundings: Sur
     const lost =
       place === undefined
         ? 'the writes that it has not received'
-        : 'the writes that are not in the bucket, usually those of the last minute,';
+        : 'the writes that are not in the bucket, usually the writes of the last minute,';
     return warning('follows', [
       detail('takeover', `it is promoted with what it has, once ${name} is silent: ${lost} are lost`),
       ...weaker,

@@ -4,7 +4,7 @@
 # administrator may have revoked privileges since.
 # The column with the locale of ICU differs between releases, so it is read from JSON.
 #
-# Variables: those of libpq, IS_FOLLOWER, and IS_READ_ONLY (set if the program's own parameters make transactions read-only).
+# Variables: the variables of libpq, IS_FOLLOWER, and IS_READ_ONLY (set if the program's own parameters make transactions read-only).
 
 set -eu
 #include ../../../toolkit/logins/check-logins.sh

@@ -6,7 +6,7 @@
 # `can-hand-over` succeeds if the own bucket has nearly all WAL. `hand-over POSITION` uploads the rest, and then a file
 # whose name has the position and the successor.
 #
-# Values: pinned, libc_file, and those of own-history.sh.
+# Values: pinned, libc_file, and the values of own-history.sh.
 
 . "$pinned/library.sh"
 here=$pinned
@@ -52,7 +52,7 @@ describe() {
   last=$(position_of "$(segment_in "$last_file")")
   handovers=$(echo "$entries" | awk -F . -v last="$last" -v own="$(mark_of backups)" '
     $1 == "handover" && $2 > last && $3 "" == own { print $2 }' | paste -s -d , -)
-  # A later history of the same namespace is that of the same database, after a restore or an upgrade.
+  # A later history of the same namespace belongs to the same database, after a restore or an upgrade.
   is_superseded=$(echo "$histories" | with_backups | awk -v name="$1" -v namespace="${1%%_*}_" '
     $3 == name { exit } index($3, namespace) == 1 { found = 1 } END { print found ? "true" : "false" }')
   printf '{"begin":%s,"end":%s,"arrival":%s,"handovers":[%s],"is_superseded":%s}\n' \

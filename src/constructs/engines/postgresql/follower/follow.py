@@ -8,7 +8,7 @@
 # It is not pinned, and reads what the program wants from the StatefulSet. So neither a first follower nor a takeover
 # restarts a server, and a merge takes effect at once.
 #
-# Values: PINNED, CERTIFICATES, FOLLOWS_ANNOTATION, and those of the included files.
+# Values: PINNED, CERTIFICATES, FOLLOWS_ANNOTATION, and the values of the included files.
 
 import contextlib, io, shutil
 

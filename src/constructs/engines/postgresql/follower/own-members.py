@@ -1,4 +1,4 @@
-# What the leader knows of the members of its own database. Needs store.py and follow-primary.py.
+# The facts that the leader collects about the members of its own database. Needs store.py and follow-primary.py.
 
 # The parameter by which each server shows the state that its Patroni has read.
 PARAMETER = 'cdk8s_stateful.takeover'
